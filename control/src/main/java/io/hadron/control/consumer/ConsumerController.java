@@ -122,10 +122,19 @@ public final class ConsumerController implements LogListener, PartitionListener 
         return pipelines.unreadFrom(pipeline);
     }
 
-    /** Takes the locks and decisions of a transaction controller, and the events of pipelines. */
+    /**
+     * Takes the locks and decisions of a transaction controller, the events of pipelines, and the
+     * messages of limits.
+     */
     public void received(TransactionMessage message) {
         PipelineTerm term = pipelines.term();
-        if (!message.hasEvents()) {
+        if (message.hasLimit() && message.getLimit().getStage().isEmpty()) {
+            groups.limits.received(message.getLimit());
+        } else if (message.hasLimit()) {
+            if (term != null) {
+                term.received(message.getLimit());
+            }
+        } else if (!message.hasEvents()) {
             groups.participant.received(message);
         } else if (term != null) {
             term.received(message.getEvents());
@@ -246,7 +255,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
      * replicas hold their log.
      */
     public long idleUntilMs() {
-        return isLeading() && onAll == log.endOffset()
+        return isLeading() && onAll == log.endOffset() && groups.limits.isIdle()
                 ? Math.min(IdleGroups.untilMs(this), dormantPipelines().idleUntilMs())
                 : 0;
     }
@@ -304,9 +313,10 @@ public final class ConsumerController implements LogListener, PartitionListener 
         return groups.oldestWritten;
     }
 
-    /** Why the tier does not give the group its next messages, or null. */
+    /** Why the tier or its limit does not give the group its next messages, or null. */
     @Nullable Failure readProblem(ObjectId group) {
-        return groups.pump.problem(group);
+        Failure problem = groups.pump.problem(group);
+        return problem != null ? problem : groups.limits.problem(group);
     }
 
     /** Why the group's dead letters cannot be copied now, or null if they can. */

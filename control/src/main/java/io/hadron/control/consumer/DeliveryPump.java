@@ -39,6 +39,7 @@ final class DeliveryPump {
     private final HeadLimit limit = new Limits();
     private final GroupDirectory directory;
     private final HeapLimit heap;
+    private final GroupLimits limits;
     private final Map<ObjectId, HeldBatches> held = new TreeMap<>();
     private boolean paused;
     private int passes;
@@ -58,7 +59,9 @@ final class DeliveryPump {
             ChannelTable channels,
             ReadMemory memory,
             GroupDirectory directory,
-            HeapLimit heap) {
+            HeapLimit heap,
+            GroupLimits limits) {
+        this.limits = limits;
         this.leader = leader;
         this.partition = partition;
         this.channels = channels;
@@ -76,6 +79,16 @@ final class DeliveryPump {
             }
             boolean waits = directory.waitsForTransactions(group);
             return Math.min(room, partition.visible().headLimit(head, waits));
+        }
+
+        @Override
+        public boolean isLimited(ObjectId group) {
+            return limits.isLimited(group);
+        }
+
+        @Override
+        public int reserve(ObjectId group, int messages) {
+            return limits.reserve(group, messages);
         }
 
         @Override

@@ -31,6 +31,7 @@ final class GroupDriver implements LogMachine {
     final ChannelTable channels;
     final GroupParticipant participant;
     final DeliveryPump pump;
+    final GroupLimits limits;
 
     private final StoredGroups stored = new StoredGroups();
     private final ConsumerJournal journal;
@@ -73,6 +74,7 @@ final class GroupDriver implements LogMachine {
         this.channels =
                 new ChannelTable(
                         leader, log, partition, directory, services.traffic(), this::deserted);
+        this.limits = new GroupLimits(leader, partition, log);
         this.pump =
                 new DeliveryPump(
                         leader,
@@ -80,7 +82,8 @@ final class GroupDriver implements LogMachine {
                         channels,
                         services.memory(),
                         directory,
-                        new HeapLimit(leader, partition));
+                        new HeapLimit(leader, partition),
+                        limits);
         this.participant = new GroupParticipant(log, leader, partition);
     }
 
@@ -93,6 +96,7 @@ final class GroupDriver implements LogMachine {
         @Override
         public void handedOut(ConsumerEffect.Deliver delivery) {
             channels.handedOut(delivery);
+            limits.handedOut(delivery);
         }
 
         @Override
@@ -124,7 +128,9 @@ final class GroupDriver implements LogMachine {
         @Override
         public void handOut() {
             channels.passCreditOn();
+            limits.beginTurn();
             pump.run();
+            limits.endTurn();
         }
 
         @Override
@@ -170,6 +176,7 @@ final class GroupDriver implements LogMachine {
 
     @Override
     public void configure() {
+        limits.configure();
         for (ObjectId known : machine().groups()) {
             if (!directory.exists(known)) {
                 leader.step(new ConsumerInput.DeleteGroup(known));
@@ -227,6 +234,7 @@ final class GroupDriver implements LogMachine {
         deadLetters.stop();
         oldestWritten.clear();
         pump.clear();
+        limits.end();
         channels.failAll(why);
     }
 

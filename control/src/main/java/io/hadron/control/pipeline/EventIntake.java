@@ -1,6 +1,11 @@
 package io.hadron.control.pipeline;
 
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.pipeline.model.EventIdentity;
+import io.hadron.core.pipeline.model.StartContext;
+import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
+import io.hadron.proto.batch.WorkIds;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +63,42 @@ final class EventIntake {
                 record,
                 checked,
                 writer.large.areAllowed() ? bytes -> admits(record.offset(), bytes) : null);
+    }
+
+    /** Adds what the instance of a trigger needs. */
+    Events.Found trigger(Events.Found event, RecordView record, PipelineView view) {
+        long tenant = Events.tenant(record, view.graph().spec().tenants());
+        return identified(
+                tenant == 0
+                        ? event
+                        : new Events.Found(
+                                event.event().with(new StartContext(tenant, null, false)),
+                                event.bytes()),
+                record);
+    }
+
+    Events.Found identified(Events.Found event, RecordView record) {
+        long origin =
+                writer.metadata().featureLevel() < FeatureLevel.SURVIVAL
+                        ? 0
+                        : writer.partition.log().origins().at(record.offset());
+        return origin == 0
+                ? event
+                : new Events.Found(
+                        event.event().with(new EventIdentity(origin, WorkIds.read(record))),
+                        event.bytes());
+    }
+
+    /** This node may not have heard of the level yet, or a link has brought the call. */
+    boolean admitsCall(long at) {
+        if (!writer.view.sparesHealthyWork()) {
+            offset = at;
+            refuse(
+                    "a call needs feature level "
+                            + FeatureLevel.HANDLERS
+                            + ". Raise it with: hadron cluster upgrade");
+        }
+        return writer.view.sparesHealthyWork();
     }
 
     private boolean admits(long at, long bytes) {

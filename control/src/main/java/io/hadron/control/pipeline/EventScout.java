@@ -12,8 +12,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the input for awaited events, where the head cannot bring them. Without it, a pipeline that
- * is full of waiting instances would never reach the events that end them. Shard thread only.
+ * Reads the input for awaited events and answers, where the head cannot bring them. Without it, a
+ * pipeline that is full of waiting instances would never reach the events that end them. Shard
+ * thread only.
  */
 final class EventScout implements InputReader.Receiver {
     /** The rest between two passes is at least this long, and a multiple of the last pass. */
@@ -151,6 +152,18 @@ final class EventScout implements InputReader.Receiver {
             foundBytes += event.bytes().remaining();
         } else if (view.graph().spec().unique() && triggers.test(record)) {
             found.add(new PipelineInput.TriggerScouted(id, Events.keyOf(record)));
+        }
+        return true;
+    }
+
+    @Override
+    public boolean takeCall(CallRecords call, RecordView record, PipelineView view) {
+        if (found.size() >= MOST_EVENTS || foundBytes >= MOST_BYTES) {
+            return false;
+        }
+        if (!call.starts()) {
+            found.add(call.input(id, record, false));
+            foundBytes += Math.max(0, record.valueSize());
         }
         return true;
     }

@@ -6,6 +6,7 @@ import io.hadron.control.stream.PartitionPlace;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.TenantSpec;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.state.OutputLane;
@@ -16,6 +17,7 @@ import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.CallHeader;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.KeyHash;
 import io.hadron.proto.batch.ProducerStamp;
@@ -77,8 +79,16 @@ final class Events {
      */
     static @Nullable Found of(
             RecordView record, boolean checked, @Nullable LongPredicate admitsLarge) {
+        return of(record, record.headers(), checked, admitsLarge);
+    }
+
+    /** As above, with other headers. */
+    static @Nullable Found of(
+            RecordView record,
+            List<RecordHeader> headers,
+            boolean checked,
+            @Nullable LongPredicate admitsLarge) {
         byte[] key = record.copyKey();
-        List<RecordHeader> headers = record.headers();
         ByteBuffer value = record.value();
         long bound =
                 BatchBuilder.singleRecordBound(
@@ -120,6 +130,20 @@ final class Events {
                         checked ? id(record) : 0,
                         null),
                 bytes);
+    }
+
+    /** See {@code StartContext.tenant}. Returns 0 if the record lacks the header, or the key. */
+    static long tenant(RecordView record, @Nullable TenantSpec tenants) {
+        ByteBuffer name =
+                tenants == null
+                        ? null
+                        : tenants.header() == null ? record.key() : record.header(tenants.header());
+        if (name == null) {
+            return 0;
+        }
+        MessageDigest sha = SHA.get();
+        sha.update(name.duplicate());
+        return (ByteBuffer.wrap(sha.digest()).getLong() & Long.MAX_VALUE) | 1;
     }
 
     /** Returns only the offset, the key and the id of a record. */
@@ -230,7 +254,10 @@ final class Events {
             PendingOutput output = batch.outputs().get(i);
             RecordView record = record(payloads.get(i));
             // A stream that deletes by age would delete the copy of an old event at once.
-            long timestamp = output.letter() == null ? record.timestamp() : nowMs;
+            long timestamp =
+                    output.letter() == null && output.run() != PendingOutput.NOTICE
+                            ? record.timestamp()
+                            : nowMs;
             List<RecordHeader> headers = headers(output, record, input.place());
             if (output.letter() != null
                     && size(record) > input.maxRecordBytes()
@@ -253,6 +280,8 @@ final class Events {
         headers.removeIf(header ->
                 header.key().equals(ReservedHeaders.HOPS)
                         || header.key().equals(ReservedHeaders.INSTANCE)
+                        || (output.run() != PendingOutput.NOTICE
+                                && header.key().equals(CallHeader.NAME))
                         || (letter != null && header.key().equals(ReservedHeaders.DELIVER_AT)));
         headers.add(
                 header(
@@ -276,7 +305,7 @@ final class Events {
         return headers;
     }
 
-    private static RecordHeader header(String name, Object value) {
+    static RecordHeader header(String name, Object value) {
         return new RecordHeader(name, value.toString().getBytes(StandardCharsets.UTF_8));
     }
 

@@ -3,7 +3,7 @@ package io.hadron.control.pipeline;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.state.TriggerIds;
+import io.hadron.core.pipeline.state.input.TriggerIds;
 import io.hadron.core.pipeline.view.PipelineView;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

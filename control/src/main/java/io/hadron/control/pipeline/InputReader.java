@@ -10,6 +10,7 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.CallHeader;
 import io.hadron.proto.batch.RecordView;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,11 @@ final class InputReader {
     interface Receiver {
         /** Takes a visible record. Returns false to end the read before it. */
         boolean take(RecordView record, PipelineView view);
+
+        /** As {@link #take}, for a call, a cancellation or an answer to this pipeline. */
+        default boolean takeCall(CallRecords call, RecordView record, PipelineView view) {
+            return true;
+        }
 
         /** All visible records of these offsets were taken. */
         void covered(long first, long end);
@@ -170,12 +176,19 @@ final class InputReader {
                                 : RecordAudience.ANY;
                 while (records.next()) {
                     if (audience.takes(header, records.record())
-                            && !receiver.take(records.record(), view)) {
+                            && !offer(header, records.record(), view)) {
                         return records.record().offset();
                     }
                 }
             }
         }
         return to;
+    }
+
+    private boolean offer(BatchView batch, RecordView record, PipelineView view) {
+        String call = CallHeader.read(batch, record);
+        return call == null
+                ? receiver.take(record, view)
+                : receiver.takeCall(new CallRecords(call), record, view);
     }
 }

@@ -62,6 +62,7 @@ final class InstanceAnswer {
         }
         InstanceRow.Builder row = PipelineWire.row(instance, true);
         addTasks(row, instance, view);
+        new InstanceLinks(view, instance).addTo(row);
         response.addInstances(row);
         roots.add(instance.root());
 
@@ -77,7 +78,7 @@ final class InstanceAnswer {
     private void addTasks(InstanceRow.Builder row, InstanceView instance, PipelineView view) {
         for (int i = 0; i < row.getStagesCount(); i++) {
             StageSpec spec = instance.graph().stage(i);
-            if (spec.await() != null) {
+            if (!spec.hasWorker()) {
                 continue;
             }
             InstanceView.Work work = instance.work(i);

@@ -1,6 +1,7 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.control.journal.ConsumerJournal;
+import io.hadron.control.limit.LimitExchange;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.session.Reply;
@@ -34,6 +35,7 @@ import io.hadron.proto.wire.TaskPush;
 import io.hadron.proto.wire.TaskReportRequest;
 import io.hadron.proto.wire.TaskReportResponse;
 import io.hadron.proto.wire.peer.EventMessage;
+import io.hadron.proto.wire.peer.LimitMessage;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,6 +63,7 @@ public final class PipelineTerm {
     private final MachineDeadline deadline;
     private final InputTimes times;
     private final AddedPartition added;
+    private final LimitExchange limits;
     private final PipelineOperations operations;
     private final SortedMap<ObjectId, StartPump> pumps = new TreeMap<>();
     private final Map<ConnectedWorker, WorkerChannel> channels = new LinkedHashMap<>();
@@ -91,6 +94,7 @@ public final class PipelineTerm {
         this.machine = stored.machine();
         this.times = new InputTimes(partition);
         this.added = new AddedPartition(writer, times);
+        this.limits = new LimitExchange(partition, writer.log, machine.limitShares());
         this.reports = new TaskReports(writer);
         this.outputs = new OutputSender(writer, reports::outputsPlaced);
         this.exports = new StateExports(writer, machine, outputs);
@@ -344,6 +348,12 @@ public final class PipelineTerm {
         }
     }
 
+    /** Takes an ask or a grant of a stage's limit. */
+    public void received(LimitMessage message) {
+        limits.received(message);
+        writer.queueFlush();
+    }
+
     /** Looks for work at the end of this turn. */
     public void queueFlush() {
         writer.queueFlush();
@@ -361,6 +371,7 @@ public final class PipelineTerm {
     private void endTurn() {
         followLevel();
         long wakeMs = writer.pace.beginTurn();
+        limits.beginTurn();
         writer.step(new PipelineInput.TimePassed(writer.services.clock().wallAheadMs()));
 
         boolean held = false;
@@ -374,6 +385,7 @@ public final class PipelineTerm {
         if (!held) {
             writer.step(new PipelineInput.OfferTasks(TASKS_PER_TURN, partition.heap().listRoom()));
         }
+        wakeMs = Math.min(wakeMs, limits.endTurn());
         outputs.run();
         exports.run();
         channels.values().forEach(WorkerChannel::send);
@@ -457,6 +469,6 @@ public final class PipelineTerm {
         String reading = pump == null ? null : pump.problem();
         // Outputs that wait also fill the heap, and then they are the cause.
         String writing = outputs.problem(pipeline);
-        return writing != null ? writing : reading;
+        return writing != null ? writing : reading != null ? reading : limits.problem(pipeline);
     }
 }

@@ -60,6 +60,11 @@ final class PipelineWire {
                             .setAwaiting(stage.awaiting())
                             .setSkipped(stage.skipped())
                             .setPostponed(stage.postponed())
+                            .setHeldBack(
+                                    view.limitThatHolds(stage.name()) == null
+                                            ? 0
+                                            : stage.waiting() - stage.backingOff())
+                            .setCall(isCall(view, stage.name()))
                             .setUncertain(view.uncertain(stage.name()))
                             .setBackingOff(stage.backingOff())
                             .setInFlight(stage.inFlight())
@@ -102,6 +107,7 @@ final class PipelineWire {
                             .setState(stage.state().name())
                             .setAttempts(stage.attempts())
                             .setAtMs(stage.atMs())
+                            .setRound(instance.round(row.getStagesCount() - 1))
                             .setWorker(stage.worker());
             if (whole) {
                 out.addAllWaitsFor(stage.waitsFor());
@@ -140,6 +146,11 @@ final class PipelineWire {
         return row;
     }
 
+    private static boolean isCall(PipelineView view, String stage) {
+        int index = view.graph().spec().stageIndex(stage);
+        return index >= 0 && view.graph().stage(index).call() != null;
+    }
+
     private static OutputPlace.Builder place(InstanceView.Place place) {
         OutputPlace.Builder out =
                 OutputPlace.newBuilder()
@@ -159,7 +170,8 @@ final class PipelineWire {
                                 !note.text().isEmpty()
                                         && note.stage() >= 0
                                         && note.kind() != TimelineNote.Kind.DEAD_LETTERED
-                                        && note.kind() != TimelineNote.Kind.DROPPED)
+                                        && note.kind() != TimelineNote.Kind.DROPPED
+                                        && note.kind() != TimelineNote.Kind.IGNORED)
                         .toList();
         Map<Integer, TimelineNote> parked = new LinkedHashMap<>();
         for (TimelineNote note : reasons) {

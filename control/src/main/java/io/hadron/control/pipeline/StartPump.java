@@ -1,19 +1,16 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.control.stream.ReadablePartition;
-import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.TypePattern;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.ReservedHeaders;
-import io.hadron.proto.batch.WorkIds;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -57,7 +54,10 @@ final class StartPump implements InputReader.Receiver {
 
     final EventExchange exchange;
 
-    private final Deque<PipelineInput.EventRead> awaited = new ArrayDeque<>();
+    /** An awaited event, an answer or the cancellation of a child. */
+    private record Signal(long offset, PipelineInput input) {}
+
+    private final Deque<Signal> awaited = new ArrayDeque<>();
     private final Deque<Untyped> untyped = new ArrayDeque<>();
     private final TransactionHold hold;
     private final InputReader reader;
@@ -66,6 +66,8 @@ final class StartPump implements InputReader.Receiver {
     private final IdHorizon horizon;
     private final RowLimits rows;
     private final IdBackfill backfill;
+    private final NoticeSender notices;
+    private final CallReminders reminders;
 
     private List<TypePattern> triggers = List.of();
     private long revision;
@@ -90,6 +92,8 @@ final class StartPump implements InputReader.Receiver {
         this.rows = new RowLimits(id, writer);
         this.horizon = new IdHorizon(id, writer);
         this.backfill = new IdBackfill(id, writer);
+        this.notices = new NoticeSender(id, writer);
+        this.reminders = new CallReminders(id, writer);
         this.limits = new WaitLimits(id, writer, scout, exchange);
     }
 
@@ -97,6 +101,7 @@ final class StartPump implements InputReader.Receiver {
     @Nullable String problem() {
         PipelineView view = writer.view.pipeline(id);
         String problem = reader.problem() != null ? reader.problem() : scout.problem();
+        problem = problem != null ? problem : notices.problem();
         if (problem == null && view != null && view.findsByKey() && !view.isPaused()) {
             boolean due =
                     view.waits().listens()
@@ -193,12 +198,14 @@ final class StartPump implements InputReader.Receiver {
             }
             return Long.MAX_VALUE;
         }
-        long wakeMs = Math.min(readOn(view), horizon.run(view));
+        long wakeMs = Math.min(Math.min(readOn(view), horizon.run(view)), reminders.run(view));
         if (view.findsByKey()) {
             hold.observe(Math.max(view.head(), scout.reached()));
         }
         boolean stuck = view.waits().listens() && room(view) == 0;
-        return Math.min(wakeMs, exchange.run(view, scout.reached(), stuck));
+        wakeMs = Math.min(wakeMs, exchange.run(view, scout.reached(), stuck));
+        notices.run(view);
+        return wakeMs;
     }
 
     private long readOn(PipelineView view) {
@@ -220,7 +227,9 @@ final class StartPump implements InputReader.Receiver {
                     && (scout.isRereading() || room(view) == 0 || decidedRange(view) == null)) {
                 scout.reread(view);
             }
-        } else if (view.waits().listens() && room(view) == 0 && rows.allowsScout(view)) {
+        } else if ((view.waits().listens() || view.pipeline.admission.takesCallRecords())
+                && room(view) == 0
+                && rows.allowsScout(view)) {
             scout.readAhead(view);
         }
         return limits.run(view);
@@ -264,10 +273,15 @@ final class StartPump implements InputReader.Receiver {
         int left = room;
         BooleanSupplier spent = writer.pace.slice();
         while (from < to && left > 0 && !spent.getAsBoolean()) {
-            if (!awaited.isEmpty() && awaited.element().event().offset() == from) {
-                exchange.reached(awaited.remove(), reader.producerId(from), view);
+            if (!awaited.isEmpty() && awaited.element().offset == from) {
+                PipelineInput signal = awaited.remove().input;
+                if (signal instanceof PipelineInput.EventRead read) {
+                    exchange.reached(read, reader.producerId(from), view);
+                } else {
+                    writer.step(signal);
+                }
             }
-            left -= start(left, awaited.isEmpty() ? to : awaited.element().event().offset(), view);
+            left -= start(left, awaited.isEmpty() ? to : awaited.element().offset, view);
             writer.limit();
         }
         again();
@@ -359,8 +373,7 @@ final class StartPump implements InputReader.Receiver {
 
     @Override
     public boolean take(RecordView record, PipelineView view) {
-        if (found.size() + unmatched.size() + awaited.size() >= MOST_EVENTS
-                || foundBytes >= Math.clamp(part(AHEAD_SHARE), 1, MOST_BYTES)) {
+        if (isFull()) {
             return false;
         }
         boolean starts = matches(record);
@@ -384,25 +397,35 @@ final class StartPump implements InputReader.Receiver {
         holdsLarge |= event.isLarge();
         foundBytes += event.bytes().remaining();
         if (starts) {
-            found.add(identified(event, record));
+            found.add(reader.intake.trigger(event, record, view));
         }
         // Below the head the scout delivers the awaited events, in their order.
         if (type != null && record.offset() >= view.head()) {
-            awaited.add(new PipelineInput.EventRead(id, event.event(), type, event.bytes()));
+            awaited.add(
+                    new Signal(
+                            record.offset(),
+                            new PipelineInput.EventRead(id, event.event(), type, event.bytes())));
         }
         return true;
     }
 
-    private Events.Found identified(Events.Found event, RecordView record) {
-        long origin =
-                writer.metadata().featureLevel() < FeatureLevel.SURVIVAL
-                        ? 0
-                        : partition.log().origins().at(record.offset());
-        return origin == 0
-                ? event
-                : new Events.Found(
-                        event.event().with(new EventIdentity(origin, WorkIds.read(record))),
-                        event.bytes());
+    @Override
+    public boolean takeCall(CallRecords call, RecordView record, PipelineView view) {
+        if (isFull() || !reader.intake.admitsCall(record.offset())) {
+            return false;
+        }
+        if (call.starts()) {
+            found.add(reader.intake.identified(call.event(record, view), record));
+        } else {
+            awaited.add(new Signal(record.offset(), call.input(id, record, true)));
+        }
+        foundBytes += Math.max(0, record.valueSize());
+        return true;
+    }
+
+    private boolean isFull() {
+        return found.size() + unmatched.size() + awaited.size() >= MOST_EVENTS
+                || foundBytes >= Math.clamp(part(AHEAD_SHARE), 1, MOST_BYTES);
     }
 
     private void noteIfUntyped(RecordView record, PipelineView view) {

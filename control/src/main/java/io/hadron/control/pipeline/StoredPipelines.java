@@ -4,7 +4,7 @@ import io.hadron.control.journal.StoredMachine;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
-import io.hadron.core.pipeline.state.PayloadParts;
+import io.hadron.core.pipeline.state.PayloadRef.PayloadParts;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;

@@ -81,7 +81,10 @@ record TaskPushes(ConnectedWorker worker, PipelineWriter writer) {
     private TaskHead.Builder head(AssignedTask task) {
         WorkflowTaskInputs.Detail detail = task.detail();
         int item = detail == null ? PipelineEntry.Ref.NO_ITEM : detail.item();
-        TaskHead.Builder head = TaskHead.newBuilder().setKey(text(task.key(), task.run(), item));
+        TaskHead.Builder head =
+                TaskHead.newBuilder()
+                        .setKey(text(task.key(), task.run(), item))
+                        .setLoopRound(task.key().round() > 1 ? task.key().round() : 0);
         if (detail != null) {
             head.addAllInputCounts(detail.counts())
                     .setIndex(Math.max(0, detail.item()))

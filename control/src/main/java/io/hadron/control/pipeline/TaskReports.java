@@ -12,6 +12,7 @@ import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.pipeline.view.PipelinesView;
 import io.hadron.core.pipeline.view.StageKeyBuilder;
@@ -121,7 +122,10 @@ final class TaskReports {
         }
         String text = key.text(writer.partition.place().index(), name.getRun(), item);
         if (name.hasKeyHash() && name.getKeyHash() != text.hashCode()) {
-            return TaskResumed.getDefaultInstance(); // another record has got the offset
+            // Another record has got the offset, or the loop has gone on.
+            return TaskResumed.newBuilder()
+                    .setApplied(view != null && startedRound(name, key, view))
+                    .build();
         }
         PipelineOutcome outcome =
                 writer.step(
@@ -144,6 +148,20 @@ final class TaskReports {
             answer.setApplied(true).setRejected(rejected);
         }
         return answer.build();
+    }
+
+    /** Tells whether the attempt has completed the round before, whose tasks are gone. */
+    private boolean startedRound(TaskName name, StageKeyBuilder key, PipelineView view) {
+        InstanceView instance = view.instance(name.getOffset());
+        return instance != null
+                && instance.wasRepeatedBy(key.stage(), name.getAttempt())
+                && name.getKeyHash()
+                        == key.inRound(key.round() - 1)
+                                .text(
+                                        writer.partition.place().index(),
+                                        name.getRun(),
+                                        PipelineEntry.Ref.NO_ITEM)
+                                .hashCode();
     }
 
     private void await(Awaited answer) {

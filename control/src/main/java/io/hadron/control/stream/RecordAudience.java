@@ -7,6 +7,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.TypePattern;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.CallHeader;
 import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.RedriveAddress;
 import io.hadron.proto.batch.ReservedHeaders;
@@ -72,8 +73,12 @@ public record RecordAudience(String reader, List<String> streams, List<TypePatte
         return addressee != null ? addressee.equals(reader) : hasType(record);
     }
 
-    /** Returns the only reader of a redriven record, or null. */
+    /** Returns the only reader of a redriven record, a call or an answer; otherwise null. */
     public @Nullable String addressee(BatchView batch, RecordView record) {
+        String call = CallHeader.read(batch, record);
+        if (call != null) {
+            return "Pipeline/" + CallHeader.addressee(call);
+        }
         for (int i = 0; batch.hasDelays() && i < streams.size(); i++) {
             String addressee = RedriveAddress.readerOf(record, streams.get(i));
             if (addressee != null) {

@@ -201,6 +201,18 @@ public final class ConsumerMachine {
         }
     }
 
+    /** Whether a group has a plan that waits for its records. */
+    public boolean hasOpenPlan(ObjectId group) {
+        GroupLeader led = leader == null ? null : leader.ofGroup(group);
+        return led != null && led.openPlan() != null;
+    }
+
+    /** Returns the number of messages that the members of a group hold. */
+    public int inFlight(ObjectId group) {
+        GroupState known = state.group(group);
+        return known == null ? 0 : (int) known.inFlightCount();
+    }
+
     /** Whether a plan still waits for its records. A seek ends the plan of its group. */
     public boolean isOpen(DeliveryPlan plan) {
         GroupLeader group = leader == null ? null : leader.ofGroup(plan.group());

@@ -4,6 +4,8 @@ import io.hadron.core.consumer.model.ConsumerLimits;
 import io.hadron.core.consumer.model.DeliveryPlan;
 import io.hadron.core.consumer.model.HeadLimit;
 import io.hadron.core.consumer.model.OffsetRanges;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the next messages to deliver from one group. */
@@ -19,12 +21,55 @@ final class DeliveryPlanner {
         if (group.paused() || leader.openPlan() != null || !leader.hasCredit()) {
             return null;
         }
+        leader.limited = request.limit().isLimited(group.id());
+        Set<Long> busy = leader.limited ? membersWithUntaken(group) : Set.of();
+        DeliveryPlan plan = choose(group, leader, request, busy);
+        if (plan != null && leader.limited) {
+            int permits = request.limit().reserve(group.id(), (int) plan.ranges().count());
+            plan =
+                    permits == 0
+                            ? null
+                            : new DeliveryPlan(
+                                    plan.group(),
+                                    plan.member(),
+                                    plan.id(),
+                                    plan.fresh(),
+                                    plan.ranges()
+                                            .lowest(permits, ConsumerLimits.MAX_DELIVERY_RANGES));
+        }
+        if (plan != null) {
+            leader.openPlan(plan);
+            leader.hadTurn(plan.member());
+        }
+        return plan;
+    }
+
+    /**
+     * These get nothing further from a limited group, so that no message starts long after its
+     * permit.
+     */
+    private static Set<Long> membersWithUntaken(GroupState group) {
+        Set<Long> members = new TreeSet<>();
+        group.inFlight()
+                .forEach(delivery -> {
+                    if (delivery.hasBuffered()) {
+                        members.add(delivery.member());
+                    }
+                });
+        return members;
+    }
+
+    private static @Nullable DeliveryPlan choose(
+            GroupState group, GroupLeader leader, PlanRequest request, Set<Long> busy) {
         long held = group.inFlightCount() - group.locks().count();
         long room = Math.min(request.maxRecords(), group.settings().maxInFlight() - held);
         if (room <= 0 || (group.settings().strictOrder() && blocked(group, request.nowMs()))) {
             return null;
         }
-        long member = leader.nextWithCredit();
+        long member = leader.nextWithCredit(busy);
+        if (member < 0) {
+            return null;
+        }
         long most = Math.min(room, leader.creditOf(member));
         OffsetRanges due =
                 group.waiting().due(request.nowMs(), most, ConsumerLimits.MAX_DELIVERY_RANGES);
@@ -47,14 +92,12 @@ final class DeliveryPlanner {
                             ? -1
                             : leader.suspects.freeMember(group, leader, request.nowMs());
             if (free >= 0) {
-                return open(
-                        leader,
-                        new DeliveryPlan(
-                                group.id(),
-                                free,
-                                request.id(),
-                                false,
-                                OffsetRanges.single(leader.suspects.next(suspects))));
+                return new DeliveryPlan(
+                        group.id(),
+                        free,
+                        request.id(),
+                        false,
+                        OffsetRanges.single(leader.suspects.next(suspects)));
             }
             due = all.minus(suspects).lowest(most, ConsumerLimits.MAX_DELIVERY_RANGES);
         }
@@ -66,16 +109,14 @@ final class DeliveryPlanner {
                                     ? due
                                     : Promotions.avoid(group, leader, due, request.nowMs()));
             OffsetRanges wider = new RunPlanner(group, leader, member).widen(chosen, most);
-            return open(leader, new DeliveryPlan(group.id(), member, request.id(), false, wider));
+            return new DeliveryPlan(group.id(), member, request.id(), false, wider);
         }
         for (long holder : group.heldBack().lanes().runs().membersWithOpenRuns()) {
             OffsetRanges followers =
                     new RunPlanner(group, leader, holder)
                             .widen(due, Math.min(room, leader.creditOf(holder)));
-            if (!followers.isEmpty()) {
-                return open(
-                        leader,
-                        new DeliveryPlan(group.id(), holder, request.id(), false, followers));
+            if (!followers.isEmpty() && !busy.contains(holder)) {
+                return new DeliveryPlan(group.id(), holder, request.id(), false, followers);
             }
         }
         long end = Math.min(request.committedEnd(), request.limit().of(group.id(), group.head()));
@@ -84,7 +125,7 @@ final class DeliveryPlanner {
             return null;
         }
         OffsetRanges ranges = OffsetRanges.of(group.head(), group.head() + fresh);
-        return open(leader, new DeliveryPlan(group.id(), member, request.id(), true, ranges));
+        return new DeliveryPlan(group.id(), member, request.id(), true, ranges);
     }
 
     /**
@@ -113,12 +154,6 @@ final class DeliveryPlanner {
         return Math.min(
                 committedEnd - group.head(),
                 group.settings().maxOutstanding() - group.unfinished());
-    }
-
-    private static DeliveryPlan open(GroupLeader leader, DeliveryPlan plan) {
-        leader.openPlan(plan);
-        leader.hadTurn(plan.member());
-        return plan;
     }
 
     /** The inputs of a plan apart from the group. */

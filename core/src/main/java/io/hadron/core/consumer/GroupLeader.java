@@ -5,6 +5,7 @@ import io.hadron.core.consumer.model.DeliveryPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,12 @@ final class GroupLeader {
     }
 
     final SuspectMessages suspects = new SuspectMessages();
+
+    /**
+     * Whether the group had a limit at its last plan. Its members must then report each take at
+     * once.
+     */
+    boolean limited;
 
     private final LinkedHashMap<Long, ConnectedMember> byId = new LinkedHashMap<>();
     private final ArrayList<ConnectedMember> circle = new ArrayList<>();
@@ -206,15 +213,17 @@ final class GroupLeader {
         return totalCredit > 0;
     }
 
-    /** Returns the next member in turn that has credit. There must be one. */
-    long nextWithCredit() {
+    /** Returns the next member in turn that has credit and is not busy, or -1. */
+    long nextWithCredit(Set<Long> busy) {
         for (int i = 0; i < circle.size(); i++) {
             ConnectedMember member = circle.get((turn + i) % circle.size());
-            if (member.credit > 0 && !member.idle) {
+            if (member.credit > 0
+                    && !member.idle
+                    && (busy.isEmpty() || !busy.contains(member.id))) {
                 return member.id;
             }
         }
-        throw new IllegalStateException("no member has credit");
+        return -1;
     }
 
     /** Ends the turn of a member, so that the next one follows. */

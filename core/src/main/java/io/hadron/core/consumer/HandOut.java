@@ -131,7 +131,8 @@ final class HandOut {
         boolean reports = leader.reports(plan.member());
         boolean buffered = reports && countsTakes;
         boolean again =
-                !(plan.fresh() || isUntried(ranges))
+                leader.limited
+                        || !(plan.fresh() || isUntried(ranges))
                         || plan.ranges().first() < leader.uncertainTo();
         Delivered handOut =
                 new Delivered(group.id(), number, plan.member(), turn.nowMs(), headAfter, ranges);

@@ -18,6 +18,7 @@ import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.Postponement;
+import io.hadron.core.model.StartLimit;
 import io.hadron.core.model.StartPosition;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +71,7 @@ public final class GroupFields {
                     .doc("Attempts before a message goes to the dead-letter stream, if any.");
     private static final BackoffFields BACKOFF =
             BackoffFields.in(SPEC, spec -> spec.delivery().backoff());
+    public static final LimitFields LIMIT = LimitFields.in(SPEC, GroupSpec::limit, "messages");
     public static final Field<Duration> LATER_WITHIN =
             SPEC.defaulted(
                             "laterWithin",
@@ -128,6 +130,7 @@ public final class GroupFields {
             spec.problem(TYPES, "is empty", "name a type, or remove 'types' to get all records");
         }
         Duration laterWithin = spec.get(LATER_WITHIN);
+        StartLimit limit = LIMIT.read(spec);
         return stream.flatMap(name ->
                 spec.valid(
                         DEAD_LETTER,
@@ -142,7 +145,8 @@ public final class GroupFields {
                                         onFailure,
                                         mirror,
                                         types,
-                                        laterWithin)));
+                                        laterWithin,
+                                        limit)));
     }
 
     private static OnFailure onFailure(FieldSource spec, Ordering ordering) {

@@ -8,27 +8,33 @@ import static io.hadron.core.fields.ValueType.number;
 import static io.hadron.core.fields.ValueType.text;
 
 import io.hadron.core.model.Backoff;
+import io.hadron.core.model.CallSpec;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.Postponement;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.RepeatSpec;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StageSpec.Await;
 import io.hadron.core.model.StageSpec.Dependency;
 import io.hadron.core.model.StageSpec.Output;
+import io.hadron.core.model.StartLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The definition of one stage of a Pipeline. */
 public final class StageFields {
     private static final String WORD = StageSpec.NAME.pattern();
     private static final ValueType<String> STAGE_NAME = text(StageSpec::checkName).matching(WORD);
-    private static final ValueType<Dependency> DEPENDENCY =
+    static final ValueType<Dependency> DEPENDENCY =
             text(Dependency::parse).matching(WORD + "\\." + WORD);
 
+    private static final ValueType<ObjectName> PIPELINE_NAME =
+            text(ObjectName::plain).shaped(ValueType.NAME.shape());
     private static final FieldTable<Output> OUTPUT = new FieldTable<>();
     public static final Field<String> OUTPUT_NAME =
             OUTPUT.required("name", STAGE_NAME, Output::name)
@@ -70,6 +76,20 @@ public final class StageFields {
                             StageSpec::each)
                     .doc("A list, as STAGE.OUTPUT. The stage runs once for each record.");
 
+    public static final Field<ObjectName> CALL =
+            STAGE.optional(
+                            "call",
+                            PIPELINE_NAME,
+                            stage -> stage.call() == null ? null : stage.call().pipeline())
+                    .since(FeatureLevel.HANDLERS, "call")
+                    .doc("A pipeline of the namespace that does the stage, in place of a worker.");
+    public static final Field<Dependency> WITH =
+            STAGE.optional(
+                            "with",
+                            DEPENDENCY,
+                            stage -> stage.call() == null ? null : stage.call().with())
+                    .doc(
+                            "The event of the called pipeline, as STAGE.OUTPUT. By default the item, or the instance's event.");
     public static final FieldTable<Await> AWAIT =
             STAGE.section("await", StageSpec::await)
                     .doc("Waits for an event or a time, without a worker.");
@@ -84,9 +104,13 @@ public final class StageFields {
             AWAIT.choice("onTimeout", "continue", "fail", Await::continues)
                     .doc("Whether the timeout gives the wait up, or ends it with an output.");
 
+    public static final Field<Boolean> AWAIT_QUEUE =
+            AWAIT.flag("queue", Await::queue)
+                    .since(FeatureLevel.HANDLERS, "await.queue")
+                    .doc("In a loop: up to 100 events wait in order for the coming rounds.");
     public static final Field.Items OUTPUTS =
             STAGE.items("outputs", OUTPUT, StageSpec::outputs)
-                    .onlyIf(StageFields::hasWorker)
+                    .onlyIf(stage -> stage.await() == null)
                     .plannedAs(stage -> FieldContent.joined(stage.outputs(), StageFields::summary))
                     .doc("The results of the stage.");
     public static final Field<Duration> TIMEOUT =
@@ -95,12 +119,12 @@ public final class StageFields {
                             DURATION.checked(StageSpec::checkTimeout),
                             StageSpec::timeout,
                             StageSpec.DEFAULT_TIMEOUT)
-                    .onlyIf(StageFields::hasWorker)
+                    .onlyIf(StageSpec::hasWorker)
                     .doc("The time limit of an attempt: 100ms to 7d.");
 
     public static final FieldTable<StageSpec> RETRY =
             STAGE.section("retry", stage -> stage)
-                    .onlyIf(StageFields::hasWorker)
+                    .onlyIf(StageSpec::hasWorker)
                     .doc("What follows a failed attempt.");
     public static final Field<Integer> MAX_ATTEMPTS =
             RETRY.defaulted(
@@ -124,6 +148,24 @@ public final class StageFields {
                     .since(FeatureLevel.HANDLERS, "retry.within")
                     .doc(
                             "After this time from the stage's begin, later counts as a failed attempt.");
+
+    public static final LimitFields LIMIT = LimitFields.in(STAGE, StageSpec::limit, "tasks");
+    public static final FieldTable<RepeatSpec> REPEAT =
+            STAGE.section("repeat", StageSpec::repeat)
+                    .since(FeatureLevel.HANDLERS, "repeat")
+                    .doc("Lets an output of the stage start the next round of a loop.");
+    public static final Field<String> REPEAT_WITH =
+            REPEAT.required("with", STAGE_NAME, RepeatSpec::with)
+                    .doc("The optional output that starts the next round.");
+    public static final Field<String> REPEAT_FROM =
+            REPEAT.optional("from", STAGE_NAME, RepeatSpec::from)
+                    .doc("The first stage of a round. By default the stage itself.");
+    public static final Field<Integer> REPEAT_MAX =
+            REPEAT.required("max", number(1, RepeatSpec.MAX_ROUNDS), RepeatSpec::max)
+                    .doc("The rounds before the instance is parked. A retry grants as many again.");
+    public static final Field<Boolean> REPEAT_LATEST =
+            REPEAT.flag("latest", RepeatSpec::latest)
+                    .doc("Open instances move to this revision between two rounds, if it fits.");
 
     private StageFields() {}
 
@@ -149,6 +191,9 @@ public final class StageFields {
                     "names no stage, so the stage can never run",
                     "name the stages whose failure starts this one");
         }
+        CallSpec call = call(fields);
+        StartLimit limit = LIMIT.read(fields);
+        RepeatSpec repeat = repeat(fields, name);
         return name.map(text ->
                 new StageSpec(
                         text,
@@ -163,7 +208,58 @@ public final class StageFields {
                         onFailure,
                         uses,
                         parksUnknown,
-                        within));
+                        within,
+                        repeat,
+                        call,
+                        limit));
+    }
+
+    private static @Nullable RepeatSpec repeat(FieldSource stage, Optional<String> name) {
+        FieldSource fields = stage.section(REPEAT);
+        if (!stage.has(REPEAT) || stage.isWrong(REPEAT)) {
+            return null;
+        }
+        Optional<String> with = fields.find(REPEAT_WITH);
+        Optional<String> from = fields.find(REPEAT_FROM).or(() -> name);
+        Optional<Integer> max = fields.find(REPEAT_MAX);
+        boolean latest = fields.get(REPEAT_LATEST);
+        fields.finish();
+        return with.isEmpty() || from.isEmpty() || max.isEmpty()
+                ? null
+                : new RepeatSpec(with.get(), from.get(), max.get(), latest);
+    }
+
+    private static @Nullable CallSpec call(FieldSource stage) {
+        Optional<ObjectName> pipeline = stage.find(CALL);
+        Dependency with = stage.find(WITH).orElse(null);
+        if (stage.has(CALL)) {
+            refuseInCall(stage, TIMEOUT, "give the called pipeline a 'timeout'");
+            refuseInCall(stage, RETRY, "give it to the stages of the called pipeline");
+            refuseInCall(
+                    stage,
+                    LIMIT.section(),
+                    "limit the stages of the called pipeline, or its 'maxParallel'");
+            refuseInCall(
+                    stage,
+                    USES,
+                    "let an earlier stage put the data into the output that 'with' names");
+        }
+        if (stage.has(WITH) && !stage.has(CALL)) {
+            stage.problem(
+                    WITH, "has no effect without 'call'", "name the output in 'dependencies'");
+        } else if (stage.has(WITH) && stage.has(EACH)) {
+            stage.problem(
+                    WITH,
+                    "does not go with 'each', whose items are the events of the children",
+                    "remove one of them");
+        }
+        return pipeline.map(name -> new CallSpec(name, with)).orElse(null);
+    }
+
+    private static void refuseInCall(FieldSource stage, FieldPath field, String advice) {
+        if (stage.has(field)) {
+            stage.problem(field, "does not go with 'call', which takes no worker", advice);
+        }
     }
 
     private static Dependency list(String text) {
@@ -182,9 +278,13 @@ public final class StageFields {
         refuseInWait(stage, EACH, "wait in a stage of its own, before or after the items");
         refuseInWait(stage, TIMEOUT, "put the time limit into 'await'");
         refuseInWait(stage, RETRY, "remove it; a wait has no attempts");
+        refuseInWait(stage, CALL, "wait in a stage of its own, before or after the call");
+        refuseInWait(stage, LIMIT.section(), "limit the stage that follows the wait");
+        refuseInWait(stage, REPEAT, "let a stage after the wait decide on the next round");
         List<String> types = fields.get(AWAIT_TYPES);
         Duration timeout = fields.find(AWAIT_TIMEOUT).orElse(null);
         boolean continues = fields.get(ON_TIMEOUT);
+        boolean queue = fields.get(AWAIT_QUEUE);
         fields.finish();
         if (fields.count() == 0) {
             stage.problem(AWAIT, "is empty", "add 'types', 'timeout' or both");
@@ -203,7 +303,7 @@ public final class StageFields {
         }
         return types.isEmpty() && timeout == null
                 ? Optional.empty()
-                : fields.valid(AWAIT_TIMEOUT, () -> new Await(types, timeout, continues));
+                : fields.valid(AWAIT_TIMEOUT, () -> new Await(types, timeout, continues, queue));
     }
 
     private static void refuseInWait(FieldSource stage, FieldPath field, String advice) {
@@ -234,10 +334,6 @@ public final class StageFields {
                 + (output.optional() ? " (optional)" : "")
                 + (output.many() ? " (many)" : "")
                 + (output.stream() == null ? "" : " to " + output.stream());
-    }
-
-    private static boolean hasWorker(StageSpec stage) {
-        return stage.await() == null;
     }
 
     private static <T> FieldTable.Getter<Output, T> ofStream(Function<QualifiedName, T> part) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param mirror whether the group follows the progress of its namesake at the mirror's source
  * @param types patterns of the event types that the group takes; empty = all records
  * @param laterWithin how long a message may be postponed without an attempt
+ * @param limit null = messages go out as fast as members take them
  */
 public record GroupSpec(
         ObjectName stream,
@@ -28,7 +29,8 @@ public record GroupSpec(
         OnFailure onFailure,
         boolean mirror,
         List<String> types,
-        Duration laterWithin)
+        Duration laterWithin,
+        @Nullable StartLimit limit)
         implements Spec {
     public GroupSpec {
         types = List.copyOf(types);
@@ -58,7 +60,8 @@ public record GroupSpec(
                 OnFailure.HOLD,
                 false,
                 List.of(),
-                Postponement.DEFAULT_WITHIN);
+                Postponement.DEFAULT_WITHIN,
+                null);
     }
 
     /** All defaults. A new group begins at the first record, as users of a work queue expect. */
@@ -73,20 +76,18 @@ public record GroupSpec(
     }
 
     public GroupSpec withMirror(boolean follows) {
-        return new GroupSpec(
-                stream,
-                ordering,
-                delivery,
-                deadLetter,
-                start,
-                openTransactions,
-                onFailure,
-                follows,
-                types,
-                laterWithin);
+        return with(follows, types, limit);
     }
 
     public GroupSpec withTypes(List<String> patterns) {
+        return with(mirror, patterns, limit);
+    }
+
+    public GroupSpec withLimit(@Nullable StartLimit next) {
+        return with(mirror, types, next);
+    }
+
+    private GroupSpec with(boolean mirror, List<String> types, @Nullable StartLimit limit) {
         return new GroupSpec(
                 stream,
                 ordering,
@@ -96,8 +97,9 @@ public record GroupSpec(
                 openTransactions,
                 onFailure,
                 mirror,
-                patterns,
-                laterWithin);
+                types,
+                laterWithin,
+                limit);
     }
 
     public boolean hasOwnLaterWithin() {
@@ -121,6 +123,7 @@ public record GroupSpec(
                                 onFailure)
                 + (types.isEmpty() ? "" : ", types=" + types)
                 + (hasOwnLaterWithin() ? ", laterWithin=" + laterWithin : "")
+                + (limit == null ? "" : ", " + limit)
                 + (mirror ? ", mirror]" : "]");
     }
 

@@ -1,7 +1,11 @@
 package io.hadron.core.model;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadLetter stream in the same namespace that gets the events of instances that are given
  *     up; null = they are parked
  * @param unique an event whose key has an open instance starts none
+ * @param tenants null = instances run in the order of their events
  * @param mirror whether the pipeline runs nothing, and follows the state of its namesake at the
  *     source of its input. Only the cluster controller stores it
  */
@@ -31,6 +36,8 @@ public record PipelineSpec(
         List<StageSpec> stages,
         boolean unique,
         EventRules events,
+        EndRules end,
+        @Nullable TenantSpec tenants,
         boolean mirror)
         implements Spec {
     public static final int MAX_STAGES = 100;
@@ -48,7 +55,7 @@ public record PipelineSpec(
         Range.check("history", history, 0, MAX_HISTORY);
     }
 
-    /** A local pipeline. */
+    /** A local pipeline without {@link EndRules} and tenants. */
     public PipelineSpec(
             ObjectName input,
             List<String> triggers,
@@ -71,10 +78,16 @@ public record PipelineSpec(
                 stages,
                 unique,
                 events,
+                EndRules.NONE,
+                null,
                 false);
     }
 
     public PipelineSpec withMirror(boolean follows) {
+        return with(end, tenants, follows);
+    }
+
+    public PipelineSpec with(EndRules end, @Nullable TenantSpec tenants, boolean mirror) {
         return new PipelineSpec(
                 input,
                 triggers,
@@ -86,12 +99,67 @@ public record PipelineSpec(
                 stages,
                 unique,
                 events,
-                follows);
+                end,
+                tenants,
+                mirror);
     }
 
     /** Tells whether the pipeline needs {@link FeatureLevel#WORKFLOWS}. */
     public boolean isWorkflow() {
-        return unique || needsOutcomes() || !stages.stream().allMatch(StageSpec::isPlain);
+        return unique
+                || needsOutcomes()
+                || tenants != null
+                || !end.returns().isEmpty()
+                || end.events() != null
+                || end.timeout() != null
+                || !stages.stream().allMatch(StageSpec::isPlain);
+    }
+
+    /** Tells whether the pipeline has loops, calls, limits, tenants or {@link EndRules}. */
+    public boolean needsLoops() {
+        return tenants != null
+                || !end.equals(EndRules.NONE)
+                || stages.stream().anyMatch(StageSpec::needsLoops);
+    }
+
+    /** Returns the pipelines that its stages call. */
+    public List<ObjectName> callees() {
+        return stages.stream()
+                .map(StageSpec::call)
+                .filter(Objects::nonNull)
+                .map(CallSpec::pipeline)
+                .distinct()
+                .toList();
+    }
+
+    /** Tells whether an output is the {@code with} of a loop. */
+    public boolean startsRound(StageSpec.Dependency output) {
+        int stage = stageIndex(output.stage());
+        RepeatSpec repeat = stage < 0 ? null : stages.get(stage).repeat();
+        return repeat != null && repeat.with().equals(output.output());
+    }
+
+    /**
+     * Returns the stages that come directly before a stage. The output of an earlier round orders
+     * nothing.
+     */
+    public List<String> predecessors(StageSpec stage) {
+        return stage.predecessors(this::startsRound);
+    }
+
+    /** Returns the positions of all stages before a stage. Unknown names and cycles do no harm. */
+    public BitSet past(int stage) {
+        BitSet past = new BitSet();
+        for (Deque<Integer> open = new ArrayDeque<>(List.of(stage)); !open.isEmpty(); ) {
+            for (String name : predecessors(stages.get(open.remove()))) {
+                int earlier = stageIndex(name);
+                if (earlier >= 0 && !past.get(earlier)) {
+                    past.set(earlier);
+                    open.add(earlier);
+                }
+            }
+        }
+        return past;
     }
 
     /** Tells whether the pipeline needs {@link FeatureLevel#OUTCOMES}. */
@@ -126,6 +194,12 @@ public record PipelineSpec(
         if (deadLetter != null) {
             targets.add(pipeline.sibling(deadLetter));
         }
+        if (end.events() != null) {
+            targets.add(pipeline.sibling(end.events().stream()));
+        }
+        if (!callees().isEmpty()) {
+            targets.add(pipeline.sibling(input)); // the answers of its children
+        }
         return targets;
     }
 
@@ -146,7 +220,18 @@ public record PipelineSpec(
         if (deadLetter != null) {
             all.add(SpecReference.writes("deadLetter", self, deadLetter));
         }
+        if (end.events() != null) {
+            all.add(SpecReference.writes("events.stream", self, end.events().stream()));
+        }
         for (int i = 0; i < stages.size(); i++) {
+            CallSpec call = stages.get(i).call();
+            if (call != null) {
+                all.add(
+                        SpecReference.needs(
+                                "stages[" + i + "].call",
+                                ObjectRef.of(
+                                        Kind.PIPELINE, self.qualified().sibling(call.pipeline()))));
+            }
             List<StageSpec.Output> outputs = stages.get(i).outputs();
             for (int j = 0; j < outputs.size(); j++) {
                 QualifiedName stream = outputs.get(j).stream();
@@ -158,7 +243,10 @@ public record PipelineSpec(
         return all;
     }
 
-    /** Leaves out an absent mirror, so that older builds compute the same fingerprint. */
+    /**
+     * Leaves out newer fields with their defaults, so that older builds compute the same
+     * fingerprint.
+     */
     @Override
     public String fingerprint() {
         return ", spec=PipelineSpec[input=%s, triggers=%s, maxParallel=%s, ordering=%s, start=%s"
@@ -170,6 +258,7 @@ public record PipelineSpec(
                                 stages.stream().map(StageSpec::fingerprint).toList(),
                                 unique,
                                 events)
+                + (needsLoops() ? ", " + end + ", " + tenants : "")
                 + (mirror ? ", mirror" : "");
     }
 }

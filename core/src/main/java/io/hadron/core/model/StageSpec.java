@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *     after}
  * @param parksUnknown the stage is parked if its last attempt has an unknown outcome
  * @param within how long after the stage's begin a handler may postpone it without an attempt
+ * @param repeat null unless the stage ends a loop
+ * @param call null unless another pipeline does the stage. Its outputs are results of that pipeline
+ * @param limit null = tasks start as soon as a worker has room
  */
 public record StageSpec(
         String name,
@@ -37,7 +41,10 @@ public record StageSpec(
         List<String> onFailure,
         List<Dependency> uses,
         boolean parksUnknown,
-        Duration within) {
+        Duration within,
+        @Nullable RepeatSpec repeat,
+        @Nullable CallSpec call,
+        @Nullable StartLimit limit) {
     public static final int MAX_OUTPUTS = 16;
     public static final int MAX_DEPENDENCIES = 16;
     public static final int MAX_ATTEMPTS = 1_000_000;
@@ -74,8 +81,10 @@ public record StageSpec(
      * @param timeout null = no limit
      * @param continues the time limit ends the wait with the output {@link #TIMEOUT} instead of a
      *     failure
+     * @param queue events wait in order for the coming rounds of a loop
      */
-    public record Await(List<String> types, @Nullable Duration timeout, boolean continues) {
+    public record Await(
+            List<String> types, @Nullable Duration timeout, boolean continues, boolean queue) {
         public static final Output EVENT = new Output("event", null);
         public static final Output TIMEOUT = new Output("timeout", null, true, false);
         public static final Duration LONGEST = Duration.ofDays(3_650);
@@ -90,6 +99,18 @@ public record StageSpec(
             } else if (types.isEmpty()) {
                 throw new IllegalArgumentException("a wait needs 'types', 'timeout' or both");
             }
+        }
+
+        /** Creates a wait that takes only the events of its own round. */
+        public Await(List<String> types, @Nullable Duration timeout, boolean continues) {
+            this(types, timeout, continues, false);
+        }
+
+        /** Fingerprints have this text. It leaves out an absent queue, as older builds do. */
+        @Override
+        public String toString() {
+            return "Await[types=%s, timeout=%s, continues=%s%s]"
+                    .formatted(types, timeout, continues, queue ? ", queue" : "");
         }
 
         public List<Output> outputs() {
@@ -134,7 +155,7 @@ public record StageSpec(
         within = Postponement.checkWithin(within);
     }
 
-    /** Creates a stage with the default for {@code within}. */
+    /** Creates a stage that uses nothing of {@link FeatureLevel#HANDLERS}. */
     public StageSpec(
             String name,
             List<String> after,
@@ -161,23 +182,61 @@ public record StageSpec(
                 onFailure,
                 uses,
                 parksUnknown,
-                Postponement.DEFAULT_WITHIN);
+                Postponement.DEFAULT_WITHIN,
+                null,
+                null,
+                null);
     }
 
-    /** Tells whether the stage needs {@link FeatureLevel#HANDLERS}. */
+    public StageSpec with(
+            List<Output> outputs,
+            @Nullable RepeatSpec repeat,
+            @Nullable CallSpec call,
+            @Nullable StartLimit limit) {
+        return new StageSpec(
+                name,
+                after,
+                dependencies,
+                outputs,
+                timeout,
+                maxAttempts,
+                backoff,
+                await,
+                each,
+                onFailure,
+                uses,
+                parksUnknown,
+                within,
+                repeat,
+                call,
+                limit);
+    }
+
+    /** Tells whether the stage has {@code repeat}, {@code call}, {@code limit} or a queue. */
+    public boolean needsLoops() {
+        return repeat != null || call != null || limit != null || (await != null && await.queue);
+    }
+
+    /** Tells whether workers do the stage. Otherwise it is a wait or a call. */
+    public boolean hasWorker() {
+        return await == null && call == null;
+    }
+
     public boolean hasOwnWithin() {
         return !within.equals(Postponement.DEFAULT_WITHIN);
     }
 
     /**
-     * Leaves out the default of {@code within}, so that older builds compute the same fingerprint.
+     * Leaves out newer fields with their defaults, so that older builds compute the same
+     * fingerprint.
      */
     String fingerprint() {
         return "StageSpec[name=%s, after=%s, dependencies=%s, outputs=%s, timeout=%s, maxAttempts=%s"
                         .formatted(name, after, dependencies, outputs, timeout, maxAttempts)
                 + ", backoff=%s, await=%s, each=%s, onFailure=%s, uses=%s, parksUnknown=%s"
                         .formatted(backoff, await, each, onFailure, uses, parksUnknown)
-                + (hasOwnWithin() ? ", within=" + within + "]" : "]");
+                + (hasOwnWithin() ? ", within=" + within : "")
+                + (needsLoops() ? ", %s, %s, %s]".formatted(repeat, call, limit) : "]");
     }
 
     /** Returns the name of a stage or an output, or throws IllegalArgumentException. */
@@ -199,7 +258,8 @@ public record StageSpec(
 
     /** Tells whether the stage uses nothing of {@link FeatureLevel#WORKFLOWS}. */
     public boolean isPlain() {
-        return await == null
+        return hasWorker()
+                && repeat == null
                 && each == null
                 && onFailure.isEmpty()
                 && !needsOutcomes()
@@ -227,9 +287,10 @@ public record StageSpec(
         return outputs.stream().map(Output::stream).filter(Objects::nonNull).toList();
     }
 
-    /** Returns the dependencies, followed by the list of {@code each}. */
+    /** Returns the dependencies, followed by the list of {@code each} or the event of a call. */
     public List<Dependency> needs() {
-        return Stream.concat(dependencies.stream(), Stream.ofNullable(each)).toList();
+        Dependency last = each != null || call == null ? each : call.with();
+        return Stream.concat(dependencies.stream(), Stream.ofNullable(last)).toList();
     }
 
     /** Returns the outputs that a task gets: the dependencies, followed by {@code uses}. */
@@ -239,12 +300,18 @@ public record StageSpec(
                 : Stream.concat(dependencies.stream(), uses.stream()).toList();
     }
 
-    /** Returns the names of all stages that come directly before this one, each once. */
+    /**
+     * Returns the stages that come directly before this one in a pipeline without loops, each once.
+     */
     public List<String> predecessors() {
+        return predecessors(_ -> false);
+    }
+
+    List<String> predecessors(Predicate<Dependency> startsRound) {
         return Stream.of(
                         after,
                         needs().stream().map(Dependency::stage).toList(),
-                        uses.stream().map(Dependency::stage).toList(),
+                        uses.stream().filter(startsRound.negate()).map(Dependency::stage).toList(),
                         onFailure)
                 .flatMap(List::stream)
                 .distinct()

@@ -1,5 +1,7 @@
 package io.hadron.core.pipeline;
 
+import io.hadron.core.limit.LimitKey;
+import io.hadron.core.limit.LimitShare;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.copy.StateExport;
@@ -18,6 +20,7 @@ import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -129,6 +132,11 @@ public final class PipelineMachine {
         return leader().nextDeadlineMs();
     }
 
+    /** Returns the leader's shares of the limits of stages. The driver asks for their permits. */
+    public SortedMap<LimitKey, LimitShare> limitShares() {
+        return leader().limitShares();
+    }
+
     /** Returns the read-only face of the machine. It follows all changes. */
     public PipelinesView view() {
         return view;
@@ -146,9 +154,9 @@ public final class PipelineMachine {
         return state.snapshot(onChunk);
     }
 
-    /** Tells whether resting instances or changed rows call for a snapshot. */
+    /** Tells whether resting instances, changed rows or expired values call for a snapshot. */
     public boolean wantsCheckpoint() {
-        return state.spillPolicy.isDue();
+        return state.spillPolicy.isDue() || state.payloads.canPurge();
     }
 
     /** Returns how many resting instances were decoded since the last call. */

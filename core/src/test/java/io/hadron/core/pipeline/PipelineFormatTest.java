@@ -97,6 +97,7 @@ class PipelineFormatTest {
                         Stream.of(PipelineEntry.class.getPermittedSubclasses())
                                 .filter(kind ->
                                         kind != PipelineEntry.Upgraded.class
+                                                && kind != PipelineEntry.OfCalls.class
                                                 && kind != PipelineEntry.Forgotten.class
                                                 && kind != PipelineEntry.Restored.class
                                                 && kind != PipelineEntry.OfCopies.class

@@ -314,7 +314,8 @@ public final class BatchBuilder {
             RecordHeader header = headers.get(i);
             delays |=
                     header.key().equals(ReservedHeaders.DELIVER_AT)
-                            || header.key().equals(RedriveAddress.HEADER);
+                            || header.key().equals(RedriveAddress.HEADER)
+                            || header.key().equals(CallHeader.NAME);
             next = Varints.put(target, next, Utf8.size(header.key()));
             next = Utf8.put(target, next, header.key());
             next = putBytes(target, next, header.value());

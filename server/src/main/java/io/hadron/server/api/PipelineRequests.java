@@ -251,7 +251,7 @@ final class PipelineRequests {
 
     private static List<String> waits(PipelineInfo pipeline) {
         return pipeline.spec().stages().stream()
-                .filter(stage -> stage.await() != null)
+                .filter(stage -> !stage.hasWorker())
                 .map(StageSpec::name)
                 .toList();
     }

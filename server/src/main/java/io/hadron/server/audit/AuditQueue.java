@@ -1,5 +1,6 @@
 package io.hadron.server.audit;
 
+import io.hadron.core.model.JsonText;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;

@@ -128,6 +128,11 @@ final class PipelineGauges {
                         "Tasks that wait for a worker or for their back-off",
                         stages,
                         StageFigures::getWaiting),
+                sum(
+                        "hadron_stage_held_back",
+                        "Due tasks that wait for the limit of their stage",
+                        stages,
+                        StageFigures::getHeldBack),
                 sum("hadron_stage_running", "Tasks at workers", stages, StageFigures::getInFlight),
                 sum(
                         "hadron_stage_parked",

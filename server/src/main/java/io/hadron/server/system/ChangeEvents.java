@@ -4,7 +4,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.AppliedChange;
 import io.hadron.core.cluster.document.CompletedRequest;
 import io.hadron.core.model.AuditRecord;
-import io.hadron.server.audit.JsonText;
+import io.hadron.core.model.JsonText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

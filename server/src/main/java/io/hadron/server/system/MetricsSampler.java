@@ -1,6 +1,6 @@
 package io.hadron.server.system;
 
-import io.hadron.server.audit.JsonText;
+import io.hadron.core.model.JsonText;
 import io.hadron.server.metrics.NodeFigures;
 import io.hadron.server.metrics.NodeFigures.Row;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.hadron.server.system;
 
+import io.hadron.core.model.JsonText;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.audit.JsonText;
 import io.hadron.server.metrics.NodeFigures;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -25,6 +25,7 @@ import io.hadron.core.model.SchemaObject.WorkInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -142,7 +143,14 @@ final class PromotionApplier {
      */
     private void checkOutputs(PipelineInfo pipeline) {
         QualifiedName input = pipeline.name().sibling(pipeline.spec().input());
-        for (QualifiedName name : pipeline.spec().targets(pipeline.name())) {
+        Set<QualifiedName> targets = pipeline.spec().targets(pipeline.name());
+        for (ObjectName callee : pipeline.spec().callees()) {
+            PipelineInfo child = state.pipeline(pipeline.name().sibling(callee));
+            if (child != null) {
+                targets.add(child.name().sibling(child.spec().input()));
+            }
+        }
+        for (QualifiedName name : targets) {
             StreamInfo output = state.stream(name);
             if (output != null
                     && output.spec().isMirror()

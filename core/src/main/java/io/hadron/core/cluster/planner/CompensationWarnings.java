@@ -46,7 +46,9 @@ final class CompensationWarnings {
     private List<Warning> find() {
         for (Node node : graph.nodes()) {
             checkCancellable(node);
-            node.spec().uses().forEach(used -> checkReachable(node, used));
+            node.spec().uses().stream()
+                    .filter(used -> !spec.startsRound(used))
+                    .forEach(used -> checkReachable(node, used));
         }
         List<Undoing> undoings = Undoing.in(graph);
         for (Rehearsal run : runs) {
@@ -263,7 +265,7 @@ final class CompensationWarnings {
 
     /** Only the document tells a chosen {@code fail} from the default. */
     private boolean failsUnknownByDefault(Node node) {
-        return node.spec().await() == null
+        return node.spec().hasWorker()
                 && !node.spec().parksUnknown()
                 && !pipeline.origin().fields().containsKey(graph.path(node) + ".retry.onUnknown");
     }

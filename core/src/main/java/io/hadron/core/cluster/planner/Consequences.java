@@ -2,6 +2,7 @@ package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
+import io.hadron.core.model.DurationText;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.IssuerSpec;
@@ -24,9 +25,11 @@ import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.WorkSpec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -350,11 +353,13 @@ public final class Consequences {
         ordering(pipeline, now.ordering(), next.ordering(), "open instances");
         letters(pipeline, now.deadLetter(), next.deadLetter());
         for (StageSpec stage : now.stages()) {
-            if (!next.stages().contains(stage)) {
+            // A limit applies to open instances too.
+            if (next.stages().stream()
+                    .noneMatch(other -> withoutLimit(other).equals(withoutLimit(stage)))) {
                 warnOf(
                         pipeline,
                         backlogs.apply(pipeline).stages().getOrDefault(stage.name(), 0L),
-                        next.stageIndex(stage.name()) < 0 && stage.await() == null
+                        next.stageIndex(stage.name()) < 0 && stage.hasWorker()
                                 ? "open instances still need workers for the removed stage "
                                         + stage.name()
                                 : "open instances keep the old definition of the stage "
@@ -406,9 +411,29 @@ public final class Consequences {
                     pipeline,
                     "ended instances beyond the shorter history are forgotten, and cannot be rerun");
         }
+        Duration kept = next.end().historyTime();
+        if (kept != null
+                && (now.end().historyTime() == null
+                        || kept.compareTo(now.end().historyTime()) < 0)) {
+            warn(
+                    pipeline,
+                    "instances that ended more than "
+                            + DurationText.format(kept)
+                            + " ago are forgotten, and cannot be rerun");
+        }
+        if (!Objects.equals(now.end().timeout(), next.end().timeout())) {
+            warnOf(
+                    pipeline,
+                    backlogs.apply(pipeline).unfinished(),
+                    "open instances keep the timeout of their revision");
+        }
         if (!now.start().equals(next.start())) {
             warn(pipeline, "start does not move an existing pipeline");
         }
+    }
+
+    private static StageSpec withoutLimit(StageSpec stage) {
+        return stage.with(stage.outputs(), stage.repeat(), stage.call(), null);
     }
 
     private void ordering(SchemaObject object, Ordering now, Ordering next, String begun) {

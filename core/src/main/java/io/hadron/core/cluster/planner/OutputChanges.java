@@ -14,12 +14,12 @@ final class OutputChanges {
      * is dropped for such an instance.
      */
     static @Nullable String misfit(StageSpec now, StageSpec next) {
-        return now.await() != null || next.await() != null ? null : lack(now, next);
+        return !now.hasWorker() || !next.hasWorker() ? null : lack(now, next);
     }
 
     /** Returns how a worker of the present revision fails a new instance, or null. */
     static @Nullable String misfitOfOldWorkers(StageSpec now, StageSpec next) {
-        if (now.await() != null || next.await() != null) {
+        if (!now.hasWorker() || !next.hasWorker()) {
             return null;
         }
         for (StageSpec.Output output : now.outputs()) {

@@ -2,6 +2,7 @@ package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
@@ -45,7 +46,24 @@ public final class PipelineHazards {
             }
         }
         hazards.check();
+        hazards.checkCalls();
         return hazards;
+    }
+
+    /** With a cluster, the planner does this. */
+    private void checkCalls() {
+        Map<ObjectRef, PipelineSpec> specs = new TreeMap<>();
+        Map<ObjectRef, Origin> origins = new TreeMap<>();
+        for (DesiredObject document : documents) {
+            specs.put(document.ref(), (PipelineSpec) document.spec());
+            origins.put(document.ref(), document.origin());
+        }
+        new CallRules(
+                        specs,
+                        compacted::after,
+                        (ref, field) -> origins.getOrDefault(ref, Origin.NONE).of("spec." + field),
+                        problems)
+                .check();
     }
 
     static PipelineHazards of(MetadataView state, Plan plan) {
@@ -93,6 +111,7 @@ public final class PipelineHazards {
             compacted.check(pipeline, spec);
             if (StageRules.problems(pipeline, spec).isEmpty()) {
                 warnings.addAll(CompensationWarnings.of(pipeline, spec));
+                warnings.addAll(LoopWarnings.of(pipeline, spec));
                 checkOutputs(pipeline, spec, keyed);
                 checkInput(pipeline, spec, writers);
                 checkRetention(pipeline, spec);

@@ -1,6 +1,7 @@
 package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
+import io.hadron.core.model.EndRules;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectRef;
@@ -11,6 +12,7 @@ import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SpecReference;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.StreamSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,7 @@ final class PipelineRelations {
             SortedSet<QualifiedName> used = spec.targets(ref.qualified());
             used.add(input(ref, spec));
             used.forEach(stream -> checkKept(ref, stream));
+            spec.callees().forEach(name -> checkCalleeKept(ref, CallRules.callee(ref, name)));
             if (readers.merge(input(ref, spec), 1, Integer::sum) == MAX_PIPELINES_PER_STREAM + 1) {
                 problems.add(
                         Problem.of(
@@ -58,6 +61,36 @@ final class PipelineRelations {
         if (pipelines.keySet().stream().anyMatch(after::touches)) {
             checkEndless();
         }
+        new CallRules(
+                        pipelines,
+                        name ->
+                                after.spec(ObjectRef.stream(name)) instanceof StreamSpec stream
+                                        ? stream
+                                        : null,
+                        after::place,
+                        problems)
+                .check();
+    }
+
+    /** A replacement would drop the open children too. */
+    private void checkCalleeKept(ObjectRef caller, ObjectRef callee) {
+        PlannedChange change = after.change(callee);
+        PlannedChange own = after.change(caller);
+        boolean stays =
+                own == null
+                        || (!isNewFollower(own)
+                                && own.action() != ChangeAction.CREATE
+                                && own.action() != ChangeAction.REPLACE);
+        if (change != null
+                && (change.action() == ChangeAction.DELETE
+                        ? own == null
+                        : change.action() == ChangeAction.REPLACE && stays)) {
+            after.refuseRemoval(
+                    callee,
+                    change.place(),
+                    caller + " calls it",
+                    "delete the caller first, or remove its call");
+        }
     }
 
     static boolean takesAll(PipelineSpec spec) {
@@ -68,7 +101,7 @@ final class PipelineRelations {
      * Returns the streams that get a record from every instance that succeeds. A branch or an empty
      * list can end a ring through the other streams.
      */
-    static List<QualifiedName> alwaysWritten(PipelineSpec spec) {
+    static List<QualifiedName> alwaysWritten(QualifiedName pipeline, PipelineSpec spec) {
         Set<String> avoidable = new TreeSet<>();
         int known;
         do {
@@ -94,6 +127,10 @@ final class PipelineRelations {
                     streams.add(output.stream());
                 }
             }
+        }
+        EndRules.Events events = spec.end().events();
+        if (events != null && events.includes("done")) {
+            streams.add(pipeline.sibling(events.stream()));
         }
         return streams;
     }
@@ -150,7 +187,7 @@ final class PipelineRelations {
         pipelines.forEach((ref, spec) ->
                 feeds.put(
                         ref,
-                        alwaysWritten(spec).stream()
+                        alwaysWritten(ref.qualified(), spec).stream()
                                 .flatMap(
                                         stream -> takesAll.getOrDefault(stream, List.of()).stream())
                                 .distinct()

@@ -84,8 +84,8 @@ final class StageGraph {
             return;
         }
         StageSpec stage = pipeline.stages().get(pipeline.stageIndex(name));
-        stage.predecessors().forEach(this::add);
-        BitSet before = positions(stage.predecessors());
+        pipeline.predecessors(stage).forEach(this::add);
+        BitSet before = positions(pipeline.predecessors(stage));
         BitSet past = (BitSet) before.clone();
         nodes(before).forEach(earlier -> past.or(earlier.past));
         Node node =

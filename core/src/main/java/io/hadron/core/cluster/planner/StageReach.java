@@ -45,14 +45,14 @@ final class StageReach {
             return;
         }
         StageSpec stage = pipeline.stages().get(pipeline.stageIndex(name));
-        stage.predecessors().forEach(earlier -> add(pipeline, earlier));
+        pipeline.predecessors(stage).forEach(earlier -> add(pipeline, earlier));
         List<Integer> needs = stage.needs().stream().map(need -> position(need.stage())).toList();
         List<Integer> named = stage.onFailure().stream().map(this::position).toList();
         positions.put(name, nodes.size());
         nodes.add(
                 new Node(
                         stage,
-                        stage.predecessors().stream().map(this::position).toList(),
+                        pipeline.predecessors(stage).stream().map(this::position).toList(),
                         needs,
                         named,
                         !named.isEmpty()

@@ -71,7 +71,12 @@ public final class StageRules {
         checkRings();
         if (spec.isWorkflow()) {
             WorkflowRules workflow = new WorkflowRules(spec, this);
+            LoopRules loops = new LoopRules(spec, this);
             workflow.checkFields();
+            loops.checkFields();
+            if (problems.isEmpty()) {
+                loops.checkBodies();
+            }
             if (problems.isEmpty()) {
                 workflow.checkReach();
             }
@@ -80,15 +85,17 @@ public final class StageRules {
 
     private void checkRings() {
         Map<String, List<String>> waitsFor = new LinkedHashMap<>();
-        stages.forEach(stage -> waitsFor.putIfAbsent(stage.name(), stage.predecessors()));
+        stages.forEach(stage -> waitsFor.putIfAbsent(stage.name(), spec.predecessors(stage)));
         for (List<String> ring : Rings.in(waitsFor)) {
             problem(
                     ProblemCode.PIPELINE_CYCLE,
                     edge(spec.stageIndex(ring.getFirst()), ring.get(1)),
                     "stages wait for each other: " + String.join(" -> ", ring),
-                    spec.isWorkflow()
-                            ? "remove one 'after', 'each', 'uses', 'onFailure' or dependency of the cycle"
-                            : "remove one 'after' or dependency of the cycle");
+                    spec.stages().stream().anyMatch(stage -> stage.repeat() != null)
+                            ? "only 'uses' may name the output of 'repeat.with' in its own loop; remove one edge of the cycle"
+                            : spec.isWorkflow()
+                                    ? "remove one 'after', 'each', 'uses', 'onFailure' or dependency of the cycle"
+                                    : "remove one 'after' or dependency of the cycle");
         }
     }
 

@@ -139,7 +139,7 @@ final class WorkRelations {
         }
         int index = pipeline.stageIndex(stage);
         if (index >= 0) {
-            if (pipeline.stages().get(index).await() != null) {
+            if (!pipeline.stages().get(index).hasWorker()) {
                 refuseWait(user, ref, stage, index);
             }
             return;
@@ -174,15 +174,15 @@ final class WorkRelations {
                                         + stage
                                         + " of "
                                         + pipeline
-                                        + " is a wait, which takes no worker",
-                                "name a stage without 'await'")
+                                        + " is a wait or a call, which takes no worker",
+                                "name a stage without 'await' or 'call'")
                         : new Problem(
                                 ProblemCode.IN_USE,
                                 after.place(pipeline, "stages[" + index + "].await"),
                                 pipeline
                                         + " cannot turn "
                                         + stage
-                                        + " into a wait: "
+                                        + " into a wait or a call: "
                                         + user
                                         + " works on it",
                                 "delete or change the connector first"));
@@ -207,7 +207,7 @@ final class WorkRelations {
                         feeds,
                         spec.input().value(),
                         ref,
-                        PipelineRelations.alwaysWritten(spec).stream()
+                        PipelineRelations.alwaysWritten(ref.qualified(), spec).stream()
                                 .map(ObjectRef::stream)
                                 .toList());
             }

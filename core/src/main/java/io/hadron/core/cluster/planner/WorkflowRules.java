@@ -258,7 +258,7 @@ public final class WorkflowRules {
                         .toList();
         for (String name : dead) {
             StageSpec stage = spec.stages().get(spec.stageIndex(name));
-            if (stage.predecessors().stream().noneMatch(dead::contains)) {
+            if (spec.predecessors(stage).stream().noneMatch(dead::contains)) {
                 neverRuns(stage, StageRules.path(spec.stageIndex(name)), reach);
             }
         }

@@ -12,12 +12,13 @@ import io.hadron.core.pipeline.state.CopyHeaderCodec;
 import io.hadron.core.pipeline.state.OpenLogRecord;
 import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.PayloadRef;
+import io.hadron.core.pipeline.state.PendingOutput;
 import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.PipelineMirrorState;
 import io.hadron.core.pipeline.state.PortableRow;
 import io.hadron.core.pipeline.state.RevisionGraph;
-import io.hadron.core.pipeline.state.TriggerIdSegment;
-import io.hadron.core.pipeline.state.TriggerIds;
+import io.hadron.core.pipeline.state.input.TriggerIdSegment;
+import io.hadron.core.pipeline.state.input.TriggerIds;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -180,7 +181,10 @@ public final class StateImport {
             case GRAPH -> {
                 RevisionGraph graph = RevisionGraph.readCopy(in);
                 require(graphs.size() < MOST_GRAPHS, "there are too many revisions");
-                requireLevel(graph.spec().stages().stream().anyMatch(StageSpec::hasOwnWithin));
+                requireLevel(
+                        graph.spec().needsLoops()
+                                || graph.spec().stages().stream()
+                                        .anyMatch(StageSpec::hasOwnWithin));
                 graphs.put(graph.key, graph);
                 return graph.streams();
             }
@@ -196,7 +200,14 @@ public final class StateImport {
                 }
             }
             case OUTPUT -> {
-                PortableRow.Addressed output = new PortableRow(next.bytes()).output(pipeline);
+                PortableRow row = new PortableRow(next.bytes());
+                if (row.isNotice()) {
+                    requireLevel(true);
+                    expected.addAll(row.notice().blobs());
+                    return List.of();
+                }
+                PortableRow.Addressed output = row.output(pipeline);
+                requireLevel(output.output().run() == PendingOutput.NOTICE);
                 expected.add(output.output().blob());
                 return List.of(output.stream());
             }

@@ -110,6 +110,7 @@ final class AttemptDecider {
                 mark(offer.ref(), Fact.PULLED);
             }
             offer.run.setLease(offer); // every entry about a stage ends its offer
+            worker.pool.expiries = 0;
             worker.pool.untaken.remove(offer);
             limit(offer, clock.nowMs() + offer.run.spec().timeout().toMillis());
         }

@@ -111,6 +111,11 @@ public final class ConnectedWorker {
         }
     }
 
+    /** Returns how many more tasks the worker may get. */
+    int room() {
+        return hasRoom() ? window - (pulls ? 0 : held.size()) : 0;
+    }
+
     boolean hasRoom() {
         return (pulls ? 0 : held.size()) < window && heldBytes < PipelineLimits.WORKER_BYTES;
     }

@@ -215,8 +215,15 @@ record EventRouter(
         }
     }
 
-    /** Cancels an instance if its next timer is a delayed event of {@code cancelOn}. */
+    /**
+     * Cancels an instance if its next timer is the pipeline's {@code timeout}, or a delayed event
+     * of {@code cancelOn}.
+     */
     boolean cancelIfDue(PartitionPipeline pipeline, PipelineInstance instance) {
+        if (instance.deadlineMs() <= instance.requireFlow().wakeMs()) {
+            compensate(pipeline, instance, "timeout");
+            return true;
+        }
         EventMailbox mailbox = PackedInstance.mailbox(instance);
         if (mailbox == null || mailbox.cancelAtMs() > instance.requireFlow().wakeMs()) {
             return false;
@@ -227,6 +234,10 @@ record EventRouter(
     }
 
     private void compensate(PartitionPipeline pipeline, PipelineInstance instance) {
+        compensate(pipeline, instance, WHO);
+    }
+
+    private void compensate(PartitionPipeline pipeline, PipelineInstance instance, String who) {
         PipelineStep _ =
                 orders.order(
                         new PipelineInput.OrderGiven(
@@ -234,6 +245,6 @@ record EventRouter(
                                 pipeline.id,
                                 instance.offset,
                                 "",
-                                WHO));
+                                who));
     }
 }

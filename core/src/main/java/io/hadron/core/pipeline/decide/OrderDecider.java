@@ -121,7 +121,8 @@ record OrderDecider(
                                 + " removes or moves it; resolve it first");
             }
         }
-        String difference = change.misfit(anew);
+        String difference =
+                change.misfit(anew, OrderApplier.restartedLoops(instance, order, stage));
         return difference == null ? null : new Unfit(difference, true);
     }
 }

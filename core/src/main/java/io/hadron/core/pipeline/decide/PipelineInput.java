@@ -25,6 +25,9 @@ public sealed interface PipelineInput {
     /** These have a file of their own. */
     sealed interface OfEvents extends PipelineInput permits EventRoutingInput {}
 
+    /** So have these. */
+    sealed interface OfCalls extends PipelineInput permits CallInput {}
+
     /**
      * Makes a pipeline without instances wait for a copy. One that follows drops its unfinished
      * round.

@@ -1,5 +1,7 @@
 package io.hadron.core.pipeline.decide;
 
+import io.hadron.core.limit.LimitKey;
+import io.hadron.core.limit.LimitShare;
 import io.hadron.core.machine.MachineClock;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
@@ -19,6 +21,7 @@ import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.view.PayloadMove;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.SortedMap;
 
 /**
  * The deciding side of the machine, for one term. It passes each input to the part that decides it.
@@ -39,6 +42,7 @@ public final class PipelineLeader {
     private final OrderDecider orders;
     private final ResumeDecider resumptions;
     private final WaitDecider waits;
+    private final HistoryExpiry history;
 
     public PipelineLeader(
             PipelineState state,
@@ -55,6 +59,7 @@ public final class PipelineLeader {
         this.clock = new MachineClock(state.lastMs(), driverMs);
         this.intake = new StartDecider(state, record, clock);
         this.offers = new TaskDispatcher(state, workerTable, record, clock);
+        this.history = new HistoryExpiry(state, record, clock);
         this.attempts = new AttemptDecider(workerTable, record, clock);
         this.resumptions = new ResumeDecider(state, workerTable, attempts, record, clock);
         this.orders = new OrderDecider(state, record, clock, attempts);
@@ -98,6 +103,7 @@ public final class PipelineLeader {
                     waits.admit();
                 }
                 attempts.expire();
+                history.expire();
                 intake.wake(clock.driverToWall(driverMs), crowded);
             }
             case PipelineInput.RangeRead in -> intake.read(in, driverMs);
@@ -105,6 +111,7 @@ public final class PipelineLeader {
                     intake.pass(in.pipeline(), in.from(), in.to(), Reading.UNDECIDED);
             case PipelineInput.RangeLost in ->
                     intake.pass(in.pipeline(), in.from(), in.to(), Reading.LOST);
+            case CallInput in -> step = new CallDecider(state, record, clock, orders).step(in);
             case EventRoutingInput in -> step = waits.events().step(in);
             case PipelineInput.EventRead in -> waits.read(in);
             case PipelineInput.EventScouted in -> waits.scouted(in);
@@ -174,7 +181,9 @@ public final class PipelineLeader {
         if (!state.isUsed()) {
             begin();
         }
-        if (info.spec().needsOutcomes()) {
+        if (info.spec().needsLoops()) {
+            intake.raiseRules(PipelineRules.HANDLERS, driverMs);
+        } else if (info.spec().needsOutcomes()) {
             intake.raiseRules(PipelineRules.OUTCOMES, driverMs);
         } else if (info.spec().isWorkflow()) {
             intake.raiseRules(PipelineRules.DELAYS, driverMs);
@@ -203,6 +212,7 @@ public final class PipelineLeader {
                         pipeline.id,
                         clock.nowMs(),
                         PortableRow.unplaced(pipeline, state.outputs).stream()
+                                .filter(row -> !row.isNotice())
                                 .map(row -> row.output(pipeline))
                                 .map(output ->
                                         input.places().apply(output.stream(), output.partition()))
@@ -252,8 +262,14 @@ public final class PipelineLeader {
         long machineMs =
                 waits.canAdmit()
                         ? clock.nowMs()
-                        : Math.min(attempts.nextDeadlineMs(), offers.nextDeadlineMs());
+                        : Math.min(
+                                history.nextMs(),
+                                Math.min(attempts.nextDeadlineMs(), offers.nextDeadlineMs()));
         return Math.min(clock.toDriver(machineMs), clock.wallToDriver(intake.nextWakeMs()));
+    }
+
+    public SortedMap<LimitKey, LimitShare> limitShares() {
+        return offers.limits.shares;
     }
 
     public boolean isSealed() {

@@ -56,7 +56,7 @@ public final class PipelineWorkers implements WorkerTable {
     private static boolean takesWorkers(PartitionPipeline pipeline, String name) {
         return pipeline.graphs().values().stream()
                 .flatMap(graph -> graph.spec().stages().stream())
-                .anyMatch(stage -> stage.name().equals(name) && stage.await() == null);
+                .anyMatch(stage -> stage.name().equals(name) && stage.hasWorker());
     }
 
     void leave(ConnectedWorker worker) {

@@ -17,6 +17,9 @@ final class StageWorkers {
     /** The offers that wait at these workers, oldest first. */
     final SequencedSet<TaskOffer> untaken = new LinkedHashSet<>();
 
+    /** How often in a row tasks of a limited stage have gone back untaken. */
+    int expiries;
+
     StageWorkers(PartitionPipeline pipeline, String stage) {
         this.pipeline = pipeline;
         this.stage = stage;

@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline.decide;
 
+import io.hadron.core.limit.LimitShare;
 import io.hadron.core.machine.MachineClock;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.model.PipelineEntry;
@@ -13,7 +14,9 @@ import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.WorkflowTaskInputs;
 import io.hadron.core.pipeline.view.ListHeapBudget;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,7 @@ final class TaskDispatcher {
     /** A worker passes at most this many tasks that do not suit it. */
     private static final int PASSED_TASKS = 1_000;
 
+    final StageLimits limits = new StageLimits();
     private final PipelineState state;
     private final PipelineWorkers workerTable;
     private final MachineClock clock;
@@ -57,14 +61,22 @@ final class TaskDispatcher {
         int share = Math.max(1, most / Math.max(1, workerTable.all().size()));
         List<AssignedTask> tasks = new ArrayList<>();
         boolean more = false;
+        Map<LimitShare, Integer> lacking = new IdentityHashMap<>(0);
         for (StageWorkers pool : workerTable.all()) {
             StageQueue queue = pool.queue();
+            limits.expire(pool, now);
             if (queue != null) {
                 queue.promote(now);
-                steal(pool, queue, now, tasks);
-                more |= offerDue(pool, queue, share, tasks) == share;
+                LimitShare permits = limits.of(pool.pipeline, pool.stage);
+                if (permits == null) {
+                    steal(pool, queue, now, tasks);
+                    more |= offerDue(pool, queue, share, null, tasks) == share;
+                } else {
+                    lacking.put(permits, offerLimited(pool, queue, permits, tasks));
+                }
             }
         }
+        limits.report(state, lacking);
         if (tasks.isEmpty()) {
             return PipelineStep.ACCEPTED;
         }
@@ -74,8 +86,31 @@ final class TaskDispatcher {
                 : PipelineStep.accepted(send);
     }
 
-    /** Returns the number of tasks that it has added. */
-    private int offerDue(StageWorkers pool, StageQueue queue, int most, List<AssignedTask> tasks) {
+    /** Returns the number of further tasks that would go out if they had permits. */
+    private int offerLimited(
+            StageWorkers pool, StageQueue queue, LimitShare permits, List<AssignedTask> tasks) {
+        List<ConnectedWorker> ready = queue.due().isEmpty() ? List.of() : StageLimits.ready(pool);
+        permits.use(offerDue(pool, queue, permits.permits(), ready, tasks));
+        if (permits.permits() > 0
+                || queue.due().isEmpty()
+                || state.outputs.holdsBack(queue.due().first().spec())) {
+            return 0;
+        }
+        // A worker that has just got tasks will soon be ready again.
+        return Math.min(queue.due().size(), ready.stream().mapToInt(ConnectedWorker::room).sum());
+    }
+
+    /**
+     * Returns the number of tasks that it has added.
+     *
+     * @param ready the workers that may get tasks of a limited stage; null = the stage has no limit
+     */
+    private int offerDue(
+            StageWorkers pool,
+            StageQueue queue,
+            int most,
+            @Nullable List<ConnectedWorker> ready,
+            List<AssignedTask> tasks) {
         int count = 0;
         int unserved = 0;
         ConnectedWorker worker;
@@ -85,12 +120,12 @@ final class TaskDispatcher {
                 && !state.outputs.holdsBack(queue.due().first().spec())
                 && lists.admits(pool.pipeline, queue)
                 && (worker = pool.next()) != null) {
-            StageRun run = firstFor(worker, queue);
+            StageRun run = ready == null || ready.contains(worker) ? firstFor(worker, queue) : null;
             if (run == null) {
                 unserved++;
             } else {
                 queue.unqueue(run);
-                tasks.add(offerTo(worker, run, clock.nowMs()));
+                tasks.add(offerTo(worker, run, clock.nowMs(), ready != null));
                 unserved = 0;
                 count++;
             }
@@ -119,7 +154,7 @@ final class TaskDispatcher {
         return new TaskKeyChooser(worker.pool.pipeline, workerTable);
     }
 
-    private AssignedTask offerTo(ConnectedWorker worker, StageRun run, long now) {
+    private AssignedTask offerTo(ConnectedWorker worker, StageRun run, long now, boolean limited) {
         PipelineInstance instance = run.instance;
         List<PayloadRef> inputs =
                 instance.flow() == null ? instance.inputs(run.stage()) : new ArrayList<>();
@@ -135,7 +170,8 @@ final class TaskDispatcher {
         run.setLease(offer);
         worker.hold(offer);
         worker.pool.untaken.add(offer);
-        boolean confirm = run.attempts() > 0 || run.wasOffered() || run.mayBeAtWorker();
+        offer.limited = limited;
+        boolean confirm = limited || run.attempts() > 0 || run.wasOffered() || run.mayBeAtWorker();
         boolean watched =
                 state.rules().tracksUnknownOutcomes()
                         && (run.spec().parksUnknown()
@@ -194,7 +230,7 @@ final class TaskDispatcher {
                 idle.remove(next);
                 pool.untaken.remove(offer);
                 passed.add(offer.worker);
-                tasks.add(offerTo(next, offer.run, now));
+                tasks.add(offerTo(next, offer.run, now, false));
                 Objects.requireNonNull(TaskOffer.of(offer.run)).passed = passed;
             }
         }
@@ -227,6 +263,7 @@ final class TaskDispatcher {
         long next = Long.MAX_VALUE;
         for (StageWorkers pool : workerTable.all()) {
             StageQueue queue = pool.queue();
+            next = Math.min(next, StageLimits.nextExpiryMs(pool));
             if (queue != null && !queue.later().isEmpty()) {
                 next = Math.min(next, queue.later().first().dueMs());
             }

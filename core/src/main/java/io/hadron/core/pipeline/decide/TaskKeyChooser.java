@@ -18,10 +18,13 @@ record TaskKeyChooser(PartitionPipeline pipeline, PipelineWorkers workerTable) {
     /** Returns the key that a stage has, or would get now. */
     StageKeyBuilder of(PipelineInstance instance, String stage) {
         EventIdentity event = instance.identity();
+        int position = instance.graph().spec().stageIndex(stage);
+        int round = position < 0 ? 1 : instance.round(position);
         if (event == null) {
             Map.Entry<Long, Long> restored = pipeline.keyIds().floorEntry(instance.offset);
             long id = restored == null ? pipeline.id.value() : restored.getValue();
-            return new StageKeyBuilder(pipeline.name, id, instance.offset, null, stage, false);
+            return new StageKeyBuilder(
+                    pipeline.name, id, instance.offset, null, stage, round > 1, round);
         }
         return new StageKeyBuilder(
                 pipeline.name,
@@ -29,7 +32,8 @@ record TaskKeyChooser(PartitionPipeline pipeline, PipelineWorkers workerTable) {
                 instance.offset,
                 byWork(instance, stage) ? event.work() : null,
                 stage,
-                true);
+                true,
+                round);
     }
 
     /** Returns the key of a task that goes to a worker, and logs its form if that was open. */
@@ -54,14 +58,16 @@ record TaskKeyChooser(PartitionPipeline pipeline, PipelineWorkers workerTable) {
 
     /** Tells whether the worker would give its handler the right keys for a task. */
     boolean suits(ConnectedWorker worker, StageRun run) {
-        if (!worker.buildsKeys || !hasWork(run.instance)) {
+        if (!worker.buildsKeys) {
             return true;
         }
         StageKeyBuilder doubt =
                 run.spec().onFailure().isEmpty()
                         ? null
                         : ofDoubt(run.instance, WorkflowTaskInputs.collect(run, new ArrayList<>()));
-        return !byWork(run.instance, run.spec().name()) && (doubt == null || doubt.work() == null);
+        return run.instance.round(run.stage()) == 1
+                && !byWork(run.instance, run.spec().name())
+                && (doubt == null || (doubt.work() == null && doubt.round() == 1));
     }
 
     /** Returns a stage whose next task suits none of its workers, or null. */

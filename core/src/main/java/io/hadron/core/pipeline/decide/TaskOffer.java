@@ -25,6 +25,9 @@ final class TaskOffer implements StageRun.Lease {
     /** The worker may begin the task before the log knows of it. */
     boolean unlogged;
 
+    /** The task has used a permit of its stage's limit. */
+    boolean limited;
+
     /** This offer has set {@code StageRunFlag.LENT}. */
     boolean lent;
 

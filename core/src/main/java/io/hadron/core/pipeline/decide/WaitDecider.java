@@ -43,7 +43,7 @@ record WaitDecider(
     }
 
     private boolean admits(PartitionPipeline pipeline) {
-        return pipeline.canAdmit() && !state.spillPolicy.awaitsOutputs(pipeline);
+        return pipeline.admission.canAdmit() && !state.spillPolicy.awaitsOutputs(pipeline);
     }
 
     void admit() {

@@ -8,6 +8,7 @@ final class HandlerEntryCodec {
     static final int BEGUN = 83;
     static final int POSTPONED = 84;
     static final int DROPPED = 85;
+    static final int EXPIRED = 86;
 
     private HandlerEntryCodec() {}
 
@@ -21,6 +22,8 @@ final class HandlerEntryCodec {
                 out.writeNumber(e.dueMs());
                 out.writeFlag(e.sole());
             }
+            case PipelineEntry.HistoryExpired e ->
+                    PipelineLogCodec.numbers(out, EXPIRED, e.pipeline().value(), e.kept());
             case PipelineEntry.OutputsDropped e -> {
                 PipelineLogCodec.write(out, DROPPED, e.ref(), e.atMs());
                 out.writeText(e.names());

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     unknown
  * @param id 64 bits of the SHA-256 of the CloudEvents source and id, in such a pipeline; 0 = none
  * @param identity null for a record without an origin, and for an awaited event
+ * @param context null for an event without a tenant and a caller
  */
 public record InputEvent(
         long offset,
@@ -24,7 +25,8 @@ public record InputEvent(
         int size,
         long keyCheck,
         long id,
-        @Nullable EventIdentity identity) {
+        @Nullable EventIdentity identity,
+        @Nullable StartContext context) {
     /** The hash of an event without a key. */
     public static final long NO_KEY = 0;
 
@@ -42,9 +44,28 @@ public record InputEvent(
         this(offset, keyHash, hops, dueMs, truncated, size, keyCheck, 0, null);
     }
 
+    public InputEvent(
+            long offset,
+            long keyHash,
+            int hops,
+            long dueMs,
+            boolean truncated,
+            int size,
+            long keyCheck,
+            long id,
+            @Nullable EventIdentity identity) {
+        this(offset, keyHash, hops, dueMs, truncated, size, keyCheck, id, identity, null);
+    }
+
+    public InputEvent with(StartContext known) {
+        return new InputEvent(
+                offset, keyHash, hops, dueMs, truncated, size, keyCheck, id, identity, known);
+    }
+
     /** Returns the event with an identity. */
     public InputEvent with(EventIdentity known) {
-        return new InputEvent(offset, keyHash, hops, dueMs, truncated, size, keyCheck, id, known);
+        return new InputEvent(
+                offset, keyHash, hops, dueMs, truncated, size, keyCheck, id, known, context);
     }
 
     /** Returns the event as it is stored before {@link PipelineEntry.Safeguarded}. */
@@ -68,7 +89,8 @@ public record InputEvent(
     public InputEvent at(long nowMs) {
         return dueMs == 0 || dueMs > nowMs
                 ? this
-                : new InputEvent(offset, keyHash, hops, 0, truncated, size, keyCheck, id, identity);
+                : new InputEvent(
+                        offset, keyHash, hops, 0, truncated, size, keyCheck, id, identity, context);
     }
 
     /** Returns the partition that publishers choose for the key. */

@@ -19,6 +19,9 @@ public sealed interface PipelineEntry {
     /** These have a file of their own too. */
     sealed interface OfCopies extends PipelineEntry permits CopyEntry {}
 
+    /** So have these. */
+    sealed interface OfCalls extends PipelineEntry permits CallEntry {}
+
     /** A stage of an instance, or one item of a stage with {@code each}. */
     record Ref(ObjectId pipeline, long offset, int stage, int item) {
         public static final int NO_ITEM = -1;
@@ -281,4 +284,7 @@ public sealed interface PipelineEntry {
 
     /** The result that follows has had these outputs too, which only a newer revision declares. */
     record OutputsDropped(Ref ref, long atMs, String names) implements OfHandlers {}
+
+    /** As {@link Forgotten}, after {@code historyTime}. The payloads should leave the log too. */
+    record HistoryExpired(ObjectId pipeline, int kept) implements OfHandlers {}
 }

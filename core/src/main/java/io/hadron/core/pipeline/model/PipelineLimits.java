@@ -77,6 +77,12 @@ public final class PipelineLimits {
     /** An instance whose handlers have delayed all its tasks by this time gives up its place. */
     public static final long SLEEP_MS = 10_000;
 
+    /** The results of a child, which travel to its caller in one record. */
+    public static final int RETURNED_BYTES = 512 << 10;
+
+    /** The events that wait in the queue of one wait. Part of the stored format. */
+    public static final int QUEUED_EVENTS = 100;
+
     private PipelineLimits() {}
 
     /** Returns what a task with inputs of this size counts towards {@link #WORKER_BYTES}. */

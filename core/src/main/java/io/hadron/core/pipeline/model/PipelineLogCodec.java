@@ -43,6 +43,7 @@ public final class PipelineLogCodec {
     private static final int TRUNCATED = 1;
     private static final int HAS_ID = 2;
     private static final int HAS_IDENTITY = 4;
+    private static final int HAS_CONTEXT = 8;
 
     private PipelineLogCodec() {}
 
@@ -117,6 +118,7 @@ public final class PipelineLogCodec {
             case PipelineEntry.OfHandlers e -> HandlerEntryCodec.write(out, e);
             case EventRoutingEntry e -> EventEntryCodec.write(out, e);
             case CopyEntry e -> CopyEntry.write(out, e);
+            case CallEntry e -> CallEntry.write(out, e);
             case PipelineEntry.KeysChosen e -> {
                 numbers(out, 55, e.pipeline().value());
                 out.writeText(e.stage());
@@ -201,6 +203,9 @@ public final class PipelineLogCodec {
         if (type >= CopyEntry.STAGED && type <= CopyEntry.TAKEN_OVER) {
             return CopyEntry.read(in, type);
         }
+        if (type >= CallEntry.NOTICE_SENT && type <= CallEntry.CALLEE_SEEN) {
+            return CallEntry.read(in, type, item);
+        }
         if (EventEntryCodec.has(type)) {
             return EventEntryCodec.read(in, type);
         }
@@ -250,6 +255,8 @@ public final class PipelineLogCodec {
             case 82 -> new PipelineEntry.IdsClosed(in.readObject());
             case HandlerEntryCodec.BEGUN -> new PipelineEntry.HandlerRulesBegun();
             case HandlerEntryCodec.POSTPONED -> HandlerEntryCodec.readPostponed(in, item);
+            case HandlerEntryCodec.EXPIRED ->
+                    new PipelineEntry.HistoryExpired(in.readObject(), in.readInt());
             case HandlerEntryCodec.DROPPED -> HandlerEntryCodec.readDropped(in, item);
             default -> WorkflowEntryCodec.read(in, type, item);
         };
@@ -277,7 +284,8 @@ public final class PipelineLogCodec {
                 event.dueMs(),
                 (event.truncated() ? TRUNCATED : 0)
                         | (event.id() == 0 ? 0 : HAS_ID)
-                        | (event.identity() == null ? 0 : HAS_IDENTITY),
+                        | (event.identity() == null ? 0 : HAS_IDENTITY)
+                        | (event.context() == null ? 0 : HAS_CONTEXT),
                 event.size());
         if (check) {
             out.writeSigned(event.keyCheck());
@@ -287,6 +295,9 @@ public final class PipelineLogCodec {
         }
         if (event.identity() != null) {
             EventIdentity.write(out, event.identity());
+        }
+        if (event.context() != null) {
+            event.context().write(out);
         }
     }
 
@@ -305,7 +316,8 @@ public final class PipelineLogCodec {
                 in.readInt(),
                 check ? in.readSigned() : 0,
                 (flags & HAS_ID) != 0 ? in.readSigned() : 0,
-                (flags & HAS_IDENTITY) != 0 ? EventIdentity.read(in) : null);
+                (flags & HAS_IDENTITY) != 0 ? EventIdentity.read(in) : null,
+                (flags & HAS_CONTEXT) != 0 ? StartContext.read(in) : null);
     }
 
     private static PipelineEntry readFailure(ByteReader in, int item) {

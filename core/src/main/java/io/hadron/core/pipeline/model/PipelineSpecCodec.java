@@ -4,6 +4,7 @@ import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Backoff;
+import io.hadron.core.model.EndRules;
 import io.hadron.core.model.EventRules;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.Ordering;
@@ -31,6 +32,9 @@ public final class PipelineSpecCodec {
     /** The version of a specification in which a stage has {@code retry.within}. */
     private static final int WITHIN = 4;
 
+    /** The version of a specification that {@linkplain PipelineSpec#needsLoops needs} it. */
+    private static final int LOOPS = 5;
+
     private PipelineSpecCodec() {}
 
     public static byte[] encode(PipelineSpec spec) {
@@ -46,9 +50,13 @@ public final class PipelineSpecCodec {
 
     public static void write(ByteWriter out, PipelineSpec spec) {
         int version =
-                spec.stages().stream().anyMatch(StageSpec::hasOwnWithin)
-                        ? WITHIN
-                        : spec.needsOutcomes() ? OUTCOMES : spec.isWorkflow() ? WORKFLOW : VERSION;
+                spec.needsLoops()
+                        ? LOOPS
+                        : spec.stages().stream().anyMatch(StageSpec::hasOwnWithin)
+                                ? WITHIN
+                                : spec.needsOutcomes()
+                                        ? OUTCOMES
+                                        : spec.isWorkflow() ? WORKFLOW : VERSION;
         out.writeByte(version);
         out.writeText(spec.input().value());
         ListCodec.write(out, spec.triggers(), out::writeText);
@@ -67,13 +75,16 @@ public final class PipelineSpecCodec {
             writeTime(out, spec.events().earlyEvents());
             writeTime(out, spec.events().dedupe());
         }
+        if (version >= LOOPS) {
+            LoopSpecCodec.write(out, spec);
+        }
     }
 
-    private static void writeTime(ByteWriter out, @Nullable Duration time) {
+    static void writeTime(ByteWriter out, @Nullable Duration time) {
         out.writeNumber(time == null ? 0 : time.toMillis());
     }
 
-    private static @Nullable Duration readTime(ByteReader in) {
+    static @Nullable Duration readTime(ByteReader in) {
         long ms = in.readNumber();
         return ms == 0 ? null : Duration.ofMillis(ms);
     }
@@ -99,14 +110,18 @@ public final class PipelineSpecCodec {
         out.writeNumber(stage.backoff().from().toMillis());
         out.writeNumber(stage.backoff().to().toMillis());
         if (workflow) {
-            writeFlow(out, stage, version >= OUTCOMES);
+            writeFlow(out, stage, version);
         }
         if (version >= WITHIN) {
             writeTime(out, stage.within());
         }
+        if (version >= LOOPS) {
+            LoopSpecCodec.write(out, stage);
+        }
     }
 
-    private static void writeFlow(ByteWriter out, StageSpec stage, boolean outcomes) {
+    private static void writeFlow(ByteWriter out, StageSpec stage, int version) {
+        boolean outcomes = version >= OUTCOMES;
         StageSpec.Await await = stage.await();
         out.writeFlag(await != null);
         if (await != null) {
@@ -114,6 +129,9 @@ public final class PipelineSpecCodec {
             writeTime(out, await.timeout());
             if (outcomes) {
                 out.writeFlag(await.continues());
+            }
+            if (version >= LOOPS) {
+                out.writeFlag(await.queue());
             }
         }
         out.writeFlag(stage.each() != null);
@@ -129,7 +147,7 @@ public final class PipelineSpecCodec {
 
     public static PipelineSpec read(ByteReader in) {
         int version = in.readByte();
-        if (version < VERSION || version > WITHIN) {
+        if (version < VERSION || version > LOOPS) {
             throw new MalformedConsumerDataException("a pipeline of a newer version");
         }
         try {
@@ -146,7 +164,10 @@ public final class PipelineSpecCodec {
                     version >= OUTCOMES
                             ? new EventRules(
                                     ListCodec.read(in, in::readText), readTime(in), readTime(in))
-                            : EventRules.NONE);
+                            : EventRules.NONE,
+                    version >= LOOPS ? LoopSpecCodec.readEnd(in) : EndRules.NONE,
+                    version >= LOOPS ? LoopSpecCodec.readTenants(in) : null,
+                    false);
         } catch (IllegalArgumentException e) {
             throw new MalformedConsumerDataException("an invalid pipeline: " + e.getMessage());
         }
@@ -167,7 +188,7 @@ public final class PipelineSpecCodec {
                 Duration.ofMillis(in.readNumber()),
                 in.readInt(),
                 new Backoff(Duration.ofMillis(in.readNumber()), Duration.ofMillis(in.readNumber())),
-                workflow && in.readFlag() ? readAwait(in, outcomes) : null,
+                workflow && in.readFlag() ? readAwait(in, version) : null,
                 workflow && in.readFlag() ? StageSpec.Dependency.parse(in.readText()) : null,
                 workflow ? ListCodec.read(in, in::readText) : List.of(),
                 outcomes
@@ -176,7 +197,10 @@ public final class PipelineSpecCodec {
                 outcomes && in.readFlag(),
                 version >= WITHIN
                         ? Duration.ofMillis(in.readNumber())
-                        : Postponement.DEFAULT_WITHIN);
+                        : Postponement.DEFAULT_WITHIN,
+                version >= LOOPS ? LoopSpecCodec.readRepeat(in) : null,
+                version >= LOOPS ? LoopSpecCodec.readCall(in) : null,
+                version >= LOOPS ? LoopSpecCodec.readLimit(in) : null);
     }
 
     private static StageSpec.Output readOutput(ByteReader in, boolean workflow) {
@@ -189,8 +213,11 @@ public final class PipelineSpecCodec {
                 workflow && in.readFlag());
     }
 
-    private static StageSpec.Await readAwait(ByteReader in, boolean outcomes) {
+    private static StageSpec.Await readAwait(ByteReader in, int version) {
         return new StageSpec.Await(
-                ListCodec.read(in, in::readText), readTime(in), outcomes && in.readFlag());
+                ListCodec.read(in, in::readText),
+                readTime(in),
+                version >= OUTCOMES && in.readFlag(),
+                version >= LOOPS && in.readFlag());
     }
 }

@@ -12,7 +12,15 @@ import java.util.List;
 public record StrayEventReport(
         Kind kind, long count, String key, String type, String producer, long atMs) {
     /** Stored by position. */
-    static final List<Kind> KINDS = List.of(Kind.UNCLAIMED, Kind.KEYLESS, Kind.UNTYPED, Kind.TWIN);
+    static final List<Kind> KINDS =
+            List.of(
+                    Kind.UNCLAIMED,
+                    Kind.KEYLESS,
+                    Kind.UNTYPED,
+                    Kind.TWIN,
+                    Kind.LATE,
+                    Kind.OVERFLOW,
+                    Kind.OLD_REVISION);
 
     public enum Kind {
         /** No instance of any partition took an awaited event. */
@@ -22,7 +30,16 @@ public record StrayEventReport(
         /** A record has no type, and an instance of its key lacks an event. */
         UNTYPED,
         /** A trigger has evaded {@code unique}, because it lies in another partition. */
-        TWIN
+        TWIN,
+        /**
+         * The wait of an event has ended in this round. This kind and the next ones have an
+         * instance's offset as key.
+         */
+        LATE,
+        /** The queue of a wait is full. */
+        OVERFLOW,
+        /** The newest revision does not fit an instance between two rounds. The type says why. */
+        OLD_REVISION
     }
 
     public StrayEventReport {

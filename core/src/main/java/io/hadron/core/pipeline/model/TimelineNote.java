@@ -79,6 +79,13 @@ public record TimelineNote(
         /** The text names outputs that the instance's revision does not declare. */
         DROPPED,
         /** An attempt that was over has brought its result. */
-        LATE_RESULT
+        LATE_RESULT,
+        /**
+         * The stage has started the round in {@code attempt}. The lines of the round before are
+         * gone.
+         */
+        ROUND,
+        /** The text says why no wait takes an event, or why the instance keeps its revision. */
+        IGNORED
     }
 }

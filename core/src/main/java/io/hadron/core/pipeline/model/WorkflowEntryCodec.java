@@ -14,6 +14,7 @@ import io.hadron.core.pipeline.model.PipelineEntry.Received;
 import io.hadron.core.pipeline.model.PipelineEntry.Reread;
 import io.hadron.core.pipeline.model.PipelineEntry.TimedOut;
 import io.hadron.core.pipeline.model.PipelineEntry.Unclaimed;
+import java.util.List;
 
 /** The bytes of the entries that only workflows have. See {@link PipelineLogCodec}. */
 final class WorkflowEntryCodec {
@@ -30,14 +31,7 @@ final class WorkflowEntryCodec {
             case Produced e -> {
                 PipelineLogCodec.write(out, 19, e.ref(), e.atMs());
                 numbers(out, e.tookMs(), e.absent());
-                ListCodec.write(
-                        out,
-                        e.pieces(),
-                        piece -> {
-                            out.writeNumber(piece.output());
-                            out.writeTarget(piece.target());
-                            out.writeNumber(piece.size());
-                        });
+                writePieces(out, e.pieces());
             }
             case Received e -> {
                 numbers(out, 20, e.pipeline().value(), e.atMs());
@@ -66,9 +60,7 @@ final class WorkflowEntryCodec {
                             in.readNumber(),
                             in.readNumber(),
                             in.readInt(),
-                            ListCodec.read(
-                                    in,
-                                    () -> new Piece(in.readInt(), in.readTarget(), in.readInt())));
+                            readPieces(in));
             case 20 ->
                     new Received(
                             in.readObject(),
@@ -88,5 +80,20 @@ final class WorkflowEntryCodec {
             default ->
                     throw new MalformedConsumerDataException("unknown entry of pipelines: " + type);
         };
+    }
+
+    static void writePieces(ByteWriter out, List<Piece> pieces) {
+        ListCodec.write(
+                out,
+                pieces,
+                piece -> {
+                    out.writeNumber(piece.output());
+                    out.writeTarget(piece.target());
+                    out.writeNumber(piece.size());
+                });
+    }
+
+    static List<Piece> readPieces(ByteReader in) {
+        return ListCodec.read(in, () -> new Piece(in.readInt(), in.readTarget(), in.readInt()));
     }
 }

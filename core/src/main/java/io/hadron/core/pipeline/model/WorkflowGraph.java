@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline.model;
 
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.RepeatSpec;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TypePattern;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The edges and waits of a revision that the rules of workflows follow, by position. */
@@ -58,6 +60,19 @@ public final class WorkflowGraph {
     /** The types of all waits, and those of {@code cancelOn}. */
     public final List<String> eventTypes = new ArrayList<>();
 
+    /** The outputs of {@code returns}. */
+    public final List<Source> returns;
+
+    public final boolean hasCalls;
+
+    /** The set of the waits within loops, and of those among them that have a queue. */
+    public final int repeatedWaits;
+
+    public final int queuedWaits;
+
+    /** For each stage, the last stage of its loop, or -1. */
+    private final int[] loops;
+
     private final List<TypePattern> cancelOn;
     private final BitSet outcomeNeeded = new BitSet();
     private final List<Node> nodes;
@@ -84,6 +99,33 @@ public final class WorkflowGraph {
                 node(stage).sources().forEach(source -> outcomeNeeded.set(source.stage));
             }
         }
+        returns = spec.end().returns().stream().map(output -> source(spec, output)).toList();
+        hasCalls = !spec.callees().isEmpty();
+        loops = loopsOf(spec);
+        repeatedWaits = waits.stream().filter(stage -> loops[stage] >= 0).mapToInt(this::bit).sum();
+        queuedWaits =
+                waits.stream()
+                        .filter(stage ->
+                                Objects.requireNonNull(spec.stages().get(stage).await()).queue())
+                        .mapToInt(this::bit)
+                        .sum();
+    }
+
+    private static int[] loopsOf(PipelineSpec spec) {
+        int[] loops = new int[spec.stages().size()];
+        Arrays.fill(loops, -1);
+        for (int stage = 0; stage < loops.length; stage++) {
+            int last = stage;
+            if (spec.stages().get(last).repeat() != null) {
+                RepeatSpec.body(spec, last).stream().forEach(member -> loops[member] = last);
+            }
+        }
+        return loops;
+    }
+
+    /** Returns the stage with {@code repeat} whose loop has a stage, or -1. */
+    public int loopOf(int stage) {
+        return loops[stage];
     }
 
     private static List<String> typesOf(StageSpec stage) {
@@ -100,7 +142,9 @@ public final class WorkflowGraph {
         return new Node(
                 Stream.concat(
                                 stage.after().stream(),
-                                stage.uses().stream().map(StageSpec.Dependency::stage))
+                                stage.uses().stream()
+                                        .filter(used -> !spec.startsRound(used))
+                                        .map(StageSpec.Dependency::stage))
                         .map(spec::stageIndex)
                         .toList(),
                 stage.inputs().stream().map(input -> source(spec, input)).toList(),

@@ -5,6 +5,7 @@ import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.model.InstancePhase;
+import io.hadron.core.pipeline.model.InstanceTimeline;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Completed;
 import io.hadron.core.pipeline.model.PipelineEntry.Failed;
@@ -59,10 +60,17 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
             run.results = results;
         }
         done(pipeline, run, entry.atMs(), entry.tookMs());
+        goOn(pipeline, run, entry.atMs());
     }
 
     void produced(PartitionPipeline pipeline, PipelineEntry.Produced entry) {
         StageRun run = run(pipeline, entry.ref(), StageRun.State.TAKEN);
+        produce(pipeline, run, entry);
+        goOn(pipeline, run, entry.atMs());
+    }
+
+    /** Completes a task of a workflow, without advancing its instance. */
+    void produce(PartitionPipeline pipeline, StageRun run, PipelineEntry.Produced entry) {
         Invariant.check(
                 run.instance.flow != null, "instance %d is no workflow", run.instance.offset);
         StageRun.Result[] results = new StageRun.Result[entry.pieces().size()];
@@ -86,17 +94,27 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
             pipeline.instances.note(
                     run.instance, run.ended(TimelineNote.Kind.DONE, atMs, tookMs, ""));
         }
-        goOn(pipeline, run, atMs);
+        if (run.spec().repeat() != null) {
+            new LoopApplier(pipeline, run.instance, atMs).roundEnded(run);
+        }
     }
 
     /**
      * A reopened task took no place among the running instances, so the next stages wait for one.
+     * With tenants, so does each round.
      */
     private static void goOn(PartitionPipeline pipeline, StageRun run, long atMs) {
         PipelineInstance instance = run.instance;
-        if (run.is(StageRunFlag.REOPENED)
+        boolean yields =
+                run.is(StageRunFlag.REOPENED)
+                        && pipeline.instances.running > pipeline.graph().spec().maxParallel();
+        yields |=
+                pipeline.instances.turns.used
+                        && pipeline.instances.queued() > 0
+                        && instance.phase == InstancePhase.RUNNING
+                        && !run.isCurrent();
+        if (yields
                 && instance.phase == InstancePhase.RUNNING
-                && pipeline.instances.running > pipeline.graph().spec().maxParallel()
                 && instance.tasks().stream().noneMatch(StageRun::isActive)) {
             pipeline.instances.admit(instance);
         } else {
@@ -234,7 +252,7 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
                         entry.atMs(),
                         TimelineNote.Kind.POSTPONED,
                         run.stage,
-                        run.instance.postponements(run.stage) + 1,
+                        InstanceTimeline.postponements(run.instance.notes, run.stage) + 1,
                         entry.tookMs(),
                         run.worker,
                         entry.reason(),

@@ -90,7 +90,8 @@ public final class DerivedStageStates {
                     : State.SKIPPED;
         }
         List<Source> needs = node.needs();
-        if (node.named().stream().anyMatch(this::holdsHandlers)
+        if (awaitsCancelledChildren()
+                || node.named().stream().anyMatch(this::holdsHandlers)
                 || !node.after().stream().allMatch(this::hasEnded)
                 || !needs.stream().allMatch(need -> hasEnded(need.stage()))) {
             return State.PENDING;
@@ -118,7 +119,8 @@ public final class DerivedStageStates {
     /** Tells whether a stage must not be stopped for a stage that names it. */
     private boolean holdsHandlers(int stage) {
         StageRun run = instance.runs[stage];
-        if (run != null && run.isActive()) {
+        if (run != null
+                && (run.isActive() || (run.spec().call() != null && run.has(State.WAITING)))) {
             return true;
         }
         return instance.graph.rules.tracksUnknownOutcomes()
@@ -127,9 +129,12 @@ public final class DerivedStageStates {
                         || (run != null && run.tasks().stream().anyMatch(StageRun::awaitsResult)));
     }
 
+    private boolean awaitsCancelledChildren() {
+        return instance.openCalls().stream().anyMatch(task -> instance.cancels(task.stage));
+    }
+
     boolean isPresent(Source source) {
-        StageRun run = instance.runs[source.stage()];
-        return run != null && run.gives(source.output());
+        return instance.gives(source);
     }
 
     /**

@@ -14,6 +14,7 @@ public final class FanOutStageRun extends StageRun {
                     State.SLEEPING,
                     State.PENDING,
                     State.PARKED,
+                    State.WAITING,
                     State.FAILED,
                     State.STOPPED);
 

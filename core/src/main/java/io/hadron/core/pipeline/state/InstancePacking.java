@@ -122,6 +122,7 @@ public final class InstancePacking {
         int bytes =
                 InstanceHeapSizes.INSTANCE
                         + flow.listBytes
+                        + (flow.context == null ? 0 : flow.context.heapBytes())
                         + EventIdentity.heapBytes(instance.identity);
         bytes +=
                 ended || instance.phase == InstancePhase.RUNNING
@@ -150,6 +151,7 @@ public final class InstancePacking {
                 mailbox == null || instance.phase.isEnded()
                         ? WorkflowState.NEVER
                         : mailbox.cancelAtMs;
+        next = Math.min(next, instance.deadlineMs());
         for (StageRun run : instance.runs) {
             if (run != null && run.state == State.WAITING) {
                 next = run.dueMs == 0 ? next : Math.min(next, run.dueMs);
@@ -163,12 +165,34 @@ public final class InstancePacking {
         return next;
     }
 
+    /**
+     * The waits of a running loop see all their events, so that one which they refuse cannot return
+     * in a later round.
+     */
     private static int wants(PipelineInstance instance) {
         WorkflowGraph graph = instance.graph.flow;
         if (graph.waits.isEmpty()) {
             return 0;
         }
         BitSet left = new DerivedStageStates(instance).left();
+        return lacking(instance, left) | repeating(graph, left);
+    }
+
+    /** Returns the waits whose loops may have further rounds. */
+    static int repeating(WorkflowGraph graph, BitSet left) {
+        int waits = 0;
+        for (int stage : graph.waits) {
+            waits |=
+                    graph.loopOf(stage) >= 0 && left.get(graph.loopOf(stage))
+                            ? graph.bit(stage)
+                            : 0;
+        }
+        return waits;
+    }
+
+    /** Returns the waits that may still run, and lack an event. */
+    static int lacking(PipelineInstance instance, BitSet left) {
+        WorkflowGraph graph = instance.graph.flow;
         int open = 0;
         for (int stage : graph.waits) {
             open |= left.get(stage) ? graph.bit(stage) : 0;

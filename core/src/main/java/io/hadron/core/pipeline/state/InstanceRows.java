@@ -18,7 +18,7 @@ public final class InstanceRows {
     /** About the disk space for the keys and indexes of an instance. */
     private static final int INDEX_BYTES = 100;
 
-    // By offset.
+    // By offset; the queued ones first by tenant.
     final RowTable all;
     final RowTable parked;
     final RowTable queued;
@@ -32,6 +32,9 @@ public final class InstanceRows {
      * WorkflowState#keyCheck}.
      */
     final RowTable keys;
+
+    /** By the id of the call and offset. From feature level 19 on. */
+    final RowTable children;
 
     public final RowPayloads payloads;
     public final InstanceRowCounts counts = new InstanceRowCounts();
@@ -62,6 +65,7 @@ public final class InstanceRows {
         keys = rows.table();
         links = rows.table();
         tails = rows.table();
+        children = rows.table();
         payloads = new RowPayloads(rows, held);
     }
 
@@ -136,7 +140,7 @@ public final class InstanceRows {
             change.apply(parked, RowKey.of(offset), RowTable.NO_VALUE);
         }
         if (instance.phase == InstancePhase.QUEUED) {
-            change.apply(queued, RowKey.of(offset), RowTable.NO_VALUE);
+            change.apply(queued, TenantTurns.key(instance), RowTable.NO_VALUE);
         } else if (instance.phase == InstancePhase.DELAYED) {
             change.apply(delayed, new RowKey(instance.timeMs, 0, offset), RowTable.NO_VALUE);
         }
@@ -146,6 +150,9 @@ public final class InstanceRows {
         if (instance.keyHash != InputEvent.NO_KEY) {
             change.apply(
                     keys, InstanceKeyIndex.key(instance), bytes(flow == null ? 0 : flow.keyCheck));
+        }
+        if (instance.caller() != null) {
+            change.apply(children, instance.childKey(), RowTable.NO_VALUE);
         }
         if (instance.inKeyQueue) {
             toggleTail(instance);
@@ -197,6 +204,7 @@ public final class InstanceRows {
     /** Removes all rows of a pipeline that is deleted. */
     void drop() {
         tables().forEach(RowTable::drop);
+        children.drop();
         payloads.drop();
     }
 

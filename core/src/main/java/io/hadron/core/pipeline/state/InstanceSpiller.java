@@ -97,6 +97,7 @@ record InstanceSpiller(PartitionPipeline pipeline) {
                     .values()
                     .forEach(queue ->
                             PipelineLogCodec.numbers(out, queue.postponed, queue.sleeping));
+            pipeline.instances.rows.children.write(out);
         }
         if (pipeline.following != null) {
             pipeline.following.writeRows(out);
@@ -117,6 +118,7 @@ record InstanceSpiller(PartitionPipeline pipeline) {
                 queue.postponed = in.readNumber();
                 queue.sleeping = in.readInt();
             }
+            pipeline.instances.rows.children.read(in);
         }
         if (pipeline.following != null) {
             pipeline.following.readRows(in);

@@ -2,13 +2,17 @@ package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.pipeline.model.CallAddress;
+import io.hadron.core.pipeline.model.CallVerdict;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry.Reading;
 import io.hadron.core.pipeline.model.PipelineEntry.Started;
 import io.hadron.core.pipeline.model.PipelineEntry.Woken;
 import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.StartContext;
 import io.hadron.core.pipeline.model.TimelineNote;
+import java.util.Objects;
 
 /** Applies the entries that start instances and end their delays. */
 final class InstanceStartApplier {
@@ -34,6 +38,10 @@ final class InstanceStartApplier {
                 // Events below the head had their instances in a backup, or came before the rule.
                 boolean unique = !belowHead && pipeline.graph().spec().unique();
                 for (InputEvent event : entry.events()) {
+                    if (event.context() != null && event.context().caller() != null) {
+                        called(pipeline, event, event.context(), entry.atMs());
+                        continue;
+                    }
                     boolean repeated = isRepeated(pipeline, event, entry.atMs());
                     if (unique
                             && (repeated
@@ -50,6 +58,28 @@ final class InstanceStartApplier {
             case LOST -> pipeline.count(PartitionPipeline.Count.LOST, entry.to() - entry.from());
         }
         pipeline.input.forgetPassedDuplicates();
+    }
+
+    /** A call starts at most one instance, and is always answered. */
+    private void called(
+            PartitionPipeline pipeline, InputEvent event, StartContext context, long atMs) {
+        CallAddress caller = Objects.requireNonNull(context.caller());
+        if (pipeline.ends.answerAgain(caller, context.reminder())) {
+            PayloadRef _ = payloads.next(event.size());
+        } else if (pipeline.graph().spec().unique()
+                && pipeline.keys.isOpen(event.keyHash(), event.keyCheck())) {
+            PayloadRef _ = payloads.next(event.size());
+            pipeline.count(PartitionPipeline.Count.DUPLICATES, 1);
+            pipeline.ends.refuse(
+                    caller,
+                    CallVerdict.FAILED,
+                    "has not started, because it has 'unique: key' and an open instance of this key");
+        } else {
+            start(pipeline, event, atMs);
+            if (context.reminder()) {
+                pipeline.ends.answer(pipeline.instances.require(event.offset()), caller);
+            }
+        }
     }
 
     private static boolean isRepeated(PartitionPipeline pipeline, InputEvent event, long atMs) {
@@ -73,7 +103,17 @@ final class InstanceStartApplier {
         instance.timeMs = event.dueMs();
         instance.phase = InstancePhase.PARKED;
         instance.graph.users++;
-        instance.flow = instance.graph.flow.isWorkflow ? new WorkflowState(event.keyCheck()) : null;
+        StartContext context = event.context();
+        instance.flow =
+                instance.graph.flow.isWorkflow || context != null
+                        ? new WorkflowState(event.keyCheck())
+                        : null;
+        if (context != null) {
+            instance.requireFlow().openContext().tenant = context.tenant();
+            instance.requireFlow().openContext().caller = context.caller();
+        }
+        pipeline.waits.beginTimeout(
+                instance, Math.max(atMs, event.dueMs() - pipeline.waits.wallAheadMs));
         pipeline.instances.add(instance);
         pipeline.keys.add(instance);
         pipeline.packing.open(instance);

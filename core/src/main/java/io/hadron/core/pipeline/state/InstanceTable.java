@@ -31,13 +31,20 @@ public final class InstanceTable {
 
     final KeyOrderQueues keyQueues;
 
+    final TenantTurns turns = new TenantTurns(this);
+
+    /** The resident instances that a call has started, by the id of the call. */
+    private final TreeSet<RowKey> children = new TreeSet<>();
+
     /** The open and ended instances in the heap. */
     final TreeMap<Long, PipelineInstance> resident = new TreeMap<>();
 
     /** Instances with a parked stage. */
     final TreeSet<PipelineInstance> parked = new TreeSet<>(PipelineInstance.BY_OFFSET);
 
+    /** Those without a tenant. */
     private final TreeSet<PipelineInstance> queued = new TreeSet<>(PipelineInstance.BY_OFFSET);
+
     private final TreeSet<PipelineInstance> delayed =
             new TreeSet<>(
                     Comparator.<PipelineInstance>comparingLong(instance -> instance.timeMs)
@@ -115,7 +122,7 @@ public final class InstanceTable {
     }
 
     public int queued() {
-        return queued.size() + (int) rows.queued.count();
+        return queued.size() + turns.queued() + (int) rows.queued.count();
     }
 
     public int parkedCount() {
@@ -159,6 +166,26 @@ public final class InstanceTable {
         return Math.max(resident.isEmpty() ? 0 : resident.lastKey() + 1, rows.all.end().offset());
     }
 
+    /** Returns the offset of the instance that a call has started, or -1. */
+    public long childOf(long callId) {
+        RowKey from = new RowKey(callId, 0, 0);
+        RowKey found = children.ceiling(from);
+        if (found == null || found.first() != callId) {
+            found = rows.children.ceiling(from, new RowKey(callId, 1, 0));
+        }
+        return found == null ? -1 : found.offset();
+    }
+
+    /** Tells whether a call has started one of the instances. */
+    public boolean hasChildren() {
+        return !children.isEmpty() || !rows.children.isEmpty();
+    }
+
+    long firstQueuedWithoutTenant() {
+        return queued.isEmpty() ? -1 : queued.first().offset;
+    }
+
+    /** Only for a pipeline that has never had tenants. */
     PipelineInstance fetchQueued() {
         return rows.queued.isEmpty()
                         || (!queued.isEmpty()
@@ -227,6 +254,13 @@ public final class InstanceTable {
                 "two instances of offset %d",
                 instance.offset);
         heapBytes += instance.heapBytes();
+        addChild(instance);
+    }
+
+    private void addChild(PipelineInstance instance) {
+        if (instance.caller() != null) {
+            children.add(instance.childKey());
+        }
     }
 
     /** Adds a line to the timeline of an open instance. */
@@ -309,8 +343,15 @@ public final class InstanceTable {
     private void leave(PipelineInstance instance) {
         switch (instance.phase) {
             case DELAYED -> delayed.remove(instance);
-            case QUEUED -> queued.remove(instance);
-            case RUNNING -> running--;
+            case QUEUED -> {
+                if (!queued.remove(instance)) {
+                    turns.dequeue(instance);
+                }
+            }
+            case RUNNING -> {
+                running--;
+                turns.count(instance.tenant(), -1);
+            }
             case WAITING -> waiting--;
             case DONE, COMPENSATED, CANCELLED, DEAD_LETTERED -> {
                 history.remove(instance);
@@ -326,8 +367,16 @@ public final class InstanceTable {
     private void enter(PipelineInstance instance) {
         switch (instance.phase) {
             case DELAYED -> delayed.add(instance);
-            case QUEUED -> queued.add(instance);
-            case RUNNING -> running++;
+            case QUEUED -> {
+                if (instance.tenant() == 0) {
+                    queued.add(instance);
+                }
+                turns.enqueue(instance);
+            }
+            case RUNNING -> {
+                running++;
+                turns.count(instance.tenant(), 1);
+            }
             case WAITING -> waiting++;
             case DONE, COMPENSATED, CANCELLED, DEAD_LETTERED -> {
                 history.add(instance);
@@ -355,6 +404,7 @@ public final class InstanceTable {
         resident.put(instance.offset, instance);
         heapBytes += instance.heapBytes();
         enter(instance);
+        addChild(instance);
         if (instance.isParked(OptionalInt.empty())) {
             parked.add(instance);
         }
@@ -379,6 +429,9 @@ public final class InstanceTable {
         parked.remove(instance);
         heapBytes -= instance.heapBytes();
         resident.remove(instance.offset);
+        if (instance.caller() != null) {
+            children.remove(instance.childKey());
+        }
     }
 
     /** Removes a resident instance, without closing the gap in the line of its key. */

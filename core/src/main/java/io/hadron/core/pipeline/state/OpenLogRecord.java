@@ -3,6 +3,7 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
+import io.hadron.core.pipeline.state.PayloadRef.PayloadParts;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -63,7 +63,9 @@ public final class OrderApplier {
                     && entry.stage().orElse(run.stage) == run.stage) {
                 if (anew.get(run.stage)) {
                     pipeline.forget(run);
-                    if (run.tasks().stream().anyMatch(task -> task.lastingMarks() != 0)
+                    if (run.tasks().stream()
+                                    .anyMatch(
+                                            task -> task.lastingMarks() != 0 || task.child != null)
                             && change.keepsPlace(run.stage)) {
                         remembered.add(run);
                     }
@@ -112,6 +114,25 @@ public final class OrderApplier {
         return anew;
     }
 
+    /**
+     * Returns the stages with {@code repeat} whose loops an order takes back to their first round.
+     * A rerun from within a loop repeats its last round.
+     */
+    public static BitSet restartedLoops(PipelineInstance instance, Order order, OptionalInt stage) {
+        BitSet loops = new BitSet();
+        if (order.isRerun() && stage.isEmpty()) {
+            loops.set(0, instance.graph.size());
+        }
+        if (order.isRerun() && stage.isPresent()) {
+            loops.or(instance.graph.from(stage.getAsInt()));
+            int own = instance.graph.flow.loopOf(stage.getAsInt());
+            if (own >= 0) {
+                loops.clear(own);
+            }
+        }
+        return loops;
+    }
+
     private static boolean isAllParked(StageRun run) {
         return run.has(StageRun.State.PARKED)
                 && run.tasks().stream().allMatch(task -> task.state == StageRun.State.PARKED);
@@ -120,14 +141,8 @@ public final class OrderApplier {
     private void revise() {
         RevisionGraph newest = pipeline.graph();
         if (entry.order().isLatest() && !newest.equals(instance.graph)) {
-            new RevisionChange(instance, instance.graph, newest).apply(pipeline);
-            instances.note(
-                    instance,
-                    TimelineNote.of(
-                            entry.atMs(),
-                            TimelineNote.Kind.REVISED,
-                            entry.who().intern(),
-                            Long.toString(newest.revision())));
+            new RevisionChange(instance, instance.graph, newest)
+                    .apply(pipeline, entry.atMs(), entry.who().intern());
         }
     }
 
@@ -160,6 +175,8 @@ public final class OrderApplier {
     private void rerun() {
         instances.move(
                 instance, InstancePhase.PARKED); // out of the history, before its size changes
+        new LoopApplier(pipeline, instance, entry.atMs())
+                .restart(restartedLoops(instance, entry.order(), entry.stage()));
         BitSet anew = anew(instance, entry.order(), entry.stage());
         for (StageRun run : instance.runs) {
             if (run != null && anew.get(run.stage)) {
@@ -192,6 +209,7 @@ public final class OrderApplier {
     }
 
     private void reopen() {
+        pipeline.waits.beginTimeout(instance, entry.atMs());
         pipeline.keys.add(instance);
         instances.joinKeyQueue(instance);
         instances.admit(instance);

@@ -40,7 +40,7 @@ record OwedCompensation(PipelineInstance instance, DerivedStageStates states) {
         if (task.state.isEnded() || (task.is(StageRunFlag.LETTER) && !task.awaitsResult())) {
             return false;
         }
-        if (graph().recovering.get(task.stage) || task.awaitsResult()) {
+        if (graph().recovering.get(task.stage) || task.awaitsResult() || task.isCalling()) {
             return true;
         }
         // A parked stage with a compensation may call it after an operator's order.

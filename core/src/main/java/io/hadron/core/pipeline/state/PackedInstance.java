@@ -104,6 +104,7 @@ public final class PackedInstance {
                         instance.offset, instance.graph, instance.keyHash, instance.root);
         WorkflowState flow = new WorkflowState(instance.requireFlow().keyCheck);
         flow.cancelling = instance.requireFlow().cancelling;
+        flow.context = instance.requireFlow().context;
         flow.packed = instance.requireFlow().packed;
         flow.wants = instance.requireFlow().wants;
         flow.wakeMs = instance.requireFlow().wakeMs;

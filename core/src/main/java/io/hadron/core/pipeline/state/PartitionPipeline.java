@@ -7,10 +7,10 @@ import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
-import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.model.StageRunFlag;
 import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.state.input.TriggerIds;
 import io.hadron.core.rows.Rows;
 import java.util.Collections;
 import java.util.NavigableMap;
@@ -73,6 +73,10 @@ public final class PartitionPipeline {
     public final InstancePacking packing;
     public final WaitApplier waits;
     StrayEventState strays;
+    public final InstanceAdmission admission = new InstanceAdmission(this);
+    public final NoticeQueue notices;
+    public final CallApplier calls = new CallApplier(this);
+    final EndReporter ends = new EndReporter(this);
     final FailureApplier failures;
     final PayloadRefCounts payloads;
 
@@ -95,6 +99,7 @@ public final class PartitionPipeline {
         this.strays = new StrayEventState(this, input);
         this.waits = new WaitApplier(this, payloads);
         this.failures = new FailureApplier(this, outputs);
+        this.notices = new NoticeQueue(payloads);
     }
 
     public SortedMap<Long, RevisionGraph> graphs() {
@@ -180,6 +185,8 @@ public final class PartitionPipeline {
     void define(RevisionGraph graph) {
         graph.rules = rules;
         graphs.put(graph.key, graph);
+        instances.turns.used |= graph.spec().tenants() != null;
+        instances.turns.reconsider();
         graph.spec()
                 .stages()
                 .forEach(stage -> stages.computeIfAbsent(stage.name(), _ -> new StageQueue()));
@@ -199,55 +206,6 @@ public final class PartitionPipeline {
                             graphs.values().stream()
                                     .allMatch(graph -> graph.spec().stageIndex(stage) < 0));
             indexKeys();
-        }
-    }
-
-    /** Returns how many more events may start instances now. */
-    public int room() {
-        // Awaited events and duplicates must not stay behind the limit of running instances.
-        int free =
-                keys.isKept()
-                        ? Integer.MAX_VALUE
-                        : graph().spec().maxParallel() - instances.running - instances.queued();
-        int left =
-                rules.spillsInstances()
-                        ? Math.min(
-                                PipelineLimits.OPEN_INSTANCES - instances.inLine(),
-                                PipelineLimits.OPEN_WITH_ROWS - instances.open())
-                        : PipelineLimits.OPEN_INSTANCES - instances.open();
-        return paused ? 0 : Math.max(0, Math.min(free, left));
-    }
-
-    /**
-     * Tells whether a queued instance has a free place. Between entries, it needs {@link
-     * PipelineEntry.Admitted}.
-     */
-    public boolean canAdmit() {
-        return following == null
-                && instances.queued() > 0
-                && (mostRunning == 0 || instances.running < mostRunning)
-                && instances.running < graph().spec().maxParallel();
-    }
-
-    /**
-     * Lets queued instances run. Those of workflows may wait or end at once, so one free place can
-     * pass the whole queue.
-     */
-    void admit(long atMs) {
-        long left = rules.spillsInstances() ? PipelineLimits.FETCHED : PipelineLimits.ADMITTED;
-        while (left > 0 && canAdmit()) {
-            PipelineInstance next = instances.fetchQueued();
-            Invariant.check(
-                    next.before < 0, "instance %d overtakes an instance of its key", next.offset);
-            packing.open(next);
-            if (rules.spillsInstances()) {
-                left -= 1 + InstancePacking.listRecords(next) / PipelineLimits.RECORDS_PER_FETCH;
-            } else if (next.flow != null) {
-                left--;
-            }
-            instances.move(next, InstancePhase.RUNNING);
-            advance(next, atMs);
-            packing.close(next);
         }
     }
 
@@ -317,18 +275,22 @@ public final class PartitionPipeline {
             end(instance, InstancePhase.DONE, Count.DONE, atMs);
         } else if (!active) {
             instances.move(instance, InstancePhase.PARKED);
+            ends.report(instance, atMs);
         }
     }
 
     void end(PipelineInstance instance, InstancePhase phase, Count count, long atMs) {
         Invariant.check(!instance.phase.isEnded(), "instance %d ends twice", instance.offset);
+        instance.openCalls().forEach(task -> calls.cancel(task, false));
+        waits.reportQueued(instance, atMs);
         for (StageRun run : instance.runs) {
             // A redrive must still know that a stage may have had its effect.
             if (run instanceof FanOutStageRun
                     || (run != null
                             && phase == InstancePhase.DEAD_LETTERED
-                            && run.isUncertain()
-                            && !instance.graph.flow.recovering.isEmpty())) {
+                            && (run.child != null
+                                    || (run.isUncertain()
+                                            && !instance.graph.flow.recovering.isEmpty())))) {
                 run.tasks().stream()
                         .filter(item -> !item.state.isEnded())
                         .forEach(item -> change(item, StageRun.State.PENDING));
@@ -342,6 +304,7 @@ public final class PartitionPipeline {
         instances.leaveKeyQueue(instance);
         instance.timeMs = atMs;
         count(count, 1);
+        ends.report(instance, atMs);
     }
 
     void forget(StageRun run) {
@@ -374,9 +337,20 @@ public final class PartitionPipeline {
         }
         PipelineInstance instance = instance(output.ref().offset());
         StageRun run = instance.task(output.ref().stage(), output.ref().item());
-        if (run != null && run.state == StageRun.State.DONE && run.number == output.run()) {
+        if (output.run() == PendingOutput.NOTICE) {
+            calls.placed(run, output, offset);
+        } else if (run != null
+                && run.state == StageRun.State.DONE
+                && run.number == output.run()
+                && isOfThisRound(run, output)) {
             run.results()[output.index()].offset = offset;
         }
+    }
+
+    private boolean isOfThisRound(StageRun run, PendingOutput output) {
+        return run.instance.round(run.stage) == 1
+                || (output.index() < run.results().length
+                        && Objects.equals(output.work(), run.outputId(this, output.index())));
     }
 
     /** Adds an instance of a snapshot or a copy, which holds its payloads already. */
@@ -417,6 +391,7 @@ public final class PartitionPipeline {
             following.releaseAll();
         }
         instances.rows.drop();
+        notices.clear();
         triggerIds.drop();
         instances
                 .resident

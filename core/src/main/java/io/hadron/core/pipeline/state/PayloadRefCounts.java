@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.pipeline.state.PayloadRef.PayloadParts;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.NavigableMap;
@@ -43,6 +44,9 @@ public final class PayloadRefCounts {
     private boolean parted;
     private long position;
     private long liveBytes;
+
+    /** The log has values of expired instances below this position; 0 = it has none. Not stored. */
+    private long purgeBelow;
 
     /**
      * Returns the next payload of the open record. It is not kept unless {@link #hold} is called.
@@ -128,7 +132,24 @@ public final class PayloadRefCounts {
                 slackBytes + 4 * (liveBytes + onDisk.stream().mapToLong(RowPayloads::bytes).sum());
         Span oldest = oldest();
         boolean wasteful = oldest != null && position - oldest.position > allowed;
-        return wasteful ? position - allowed / 2 : 0;
+        // A busy log is soon trimmed anyway. A quiet one has little to move.
+        boolean purges = purgeBelow > 0 && !canPurge() && allowed <= slackBytes + slackBytes / 2;
+        return Math.max(wasteful ? position - allowed / 2 : 0, purges ? purgeBelow : 0);
+    }
+
+    /** Asks for a payload that is no longer needed to leave the log. */
+    void purge(PayloadRef blob) {
+        purgeBelow = Math.max(purgeBelow, blob.logPosition() + 1);
+    }
+
+    /** Tells whether a snapshot would trim the payloads of {@link #purge}. */
+    public boolean canPurge() {
+        Span oldest = purgeBelow == 0 ? null : oldest();
+        return purgeBelow > 0 && (oldest == null || oldest.position >= purgeBelow);
+    }
+
+    void snapshotTaken() {
+        purgeBelow = canPurge() ? 0 : purgeBelow;
     }
 
     /** Returns the records that the heap needs, oldest first. */

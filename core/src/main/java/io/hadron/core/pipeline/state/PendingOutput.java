@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name of the pipeline
  * @param ref the stage that has made it
+ * @param run {@link #NOTICE} for the record of an {@link InstanceNotice}
  * @param index position among the results of the task; -1 for a dead letter, or if the stage is
  *     gone
  * @param hops the number of pipelines that it and its ancestors have passed
@@ -24,6 +25,8 @@ public record PendingOutput(
         int hops,
         @Nullable Letter letter,
         @Nullable UUID work) {
+
+    public static final int NOTICE = 0;
 
     /** The cause of a dead letter. */
     public record Letter(String stage, int attempts, String reason) {}

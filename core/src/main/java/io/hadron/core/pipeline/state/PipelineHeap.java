@@ -24,6 +24,7 @@ public record PipelineHeap(PartitionPipeline pipeline, OutputLanes outputs) {
                 - pipeline.instances.historyHeapBytes
                 + RUN_BYTES * runs
                 + (pipeline.following == null ? 0 : pipeline.following.heapBytes)
+                + pipeline.notices.heapBytes()
                 + outputs.heapBytes(pipeline.id);
     }
 

@@ -2,16 +2,24 @@ package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InstancePhase;
+import io.hadron.core.pipeline.model.InstanceTimeline;
 import io.hadron.core.pipeline.model.StageRunFlag;
 import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.model.WorkflowGraph;
+import io.hadron.core.pipeline.state.InstanceContext.LoopRounds;
+import io.hadron.core.rows.RowKey;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -19,15 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class PipelineInstance {
     static final Comparator<PipelineInstance> BY_OFFSET =
             Comparator.comparingLong(instance -> instance.offset);
-
-    /**
-     * Failed attempts of a stage that the timeline keeps in a row: the first one and the latest
-     * ones.
-     */
-    private static final int KEPT_FAILURES = 3;
-
-    /** Lines that the timeline has beyond one for each stage. */
-    private static final int EXTRA_NOTES = 48;
 
     static final TimelineNote[] NO_NOTES = {};
 
@@ -160,10 +159,105 @@ public final class PipelineInstance {
     public boolean needsHandlerRules() {
         return Arrays.stream(notes)
                         .anyMatch(note -> note.kind().compareTo(TimelineNote.Kind.POSTPONED) >= 0)
+                || context() != null
                 || tasks().stream()
                         .anyMatch(task ->
                                 task.is(StageRunFlag.MAY_SLEEP)
                                         || task.is(StageRunFlag.HAD_EFFECT));
+    }
+
+    @Nullable InstanceContext context() {
+        return flow == null ? null : flow.context;
+    }
+
+    public @Nullable CallAddress caller() {
+        InstanceContext context = context();
+        return context == null ? null : context.caller;
+    }
+
+    RowKey childKey() {
+        return new RowKey(Objects.requireNonNull(caller()).id(), 0, offset);
+    }
+
+    /** See {@code StartContext.tenant}. */
+    public long tenant() {
+        InstanceContext context = context();
+        return context == null ? 0 : context.tenant;
+    }
+
+    /** Returns the loop of a stage, or null before its second round. */
+    @Nullable LoopRounds loop(int stage) {
+        InstanceContext context = context();
+        return context == null ? null : context.loop(graph.flow.loopOf(stage));
+    }
+
+    /** Returns the round of a stage, from 1. A stage outside loops has only one. */
+    public int round(int stage) {
+        LoopRounds loop = loop(stage);
+        return loop == null ? 1 : loop.round;
+    }
+
+    /** Tells whether this attempt of a stage has started its present round. */
+    public boolean wasRepeatedBy(int stage, int attempt) {
+        LoopRounds loop = loop(stage);
+        return loop != null && loop.stage == stage && loop.lastAttempt == attempt;
+    }
+
+    /**
+     * Returns the record that has started the present round if this is its output, or else null.
+     */
+    public @Nullable PayloadRef again(WorkflowGraph.Source source) {
+        LoopRounds loop = loop(source.stage());
+        StageSpec stage = graph.stage(source.stage());
+        return loop != null
+                        && stage.repeat() != null
+                        && stage.outputIndex(stage.repeat().with()) == source.output()
+                ? loop.again
+                : null;
+    }
+
+    /** Tells whether later stages get an output. The instance must be unpacked. */
+    boolean gives(WorkflowGraph.Source source) {
+        StageRun giver = runs[source.stage()];
+        return (giver != null && giver.gives(source.output())) || again(source) != null;
+    }
+
+    /**
+     * Returns the wall time at which the pipeline's {@code timeout} cancels the instance, or {@link
+     * WorkflowState#NEVER}.
+     */
+    public long deadlineMs() {
+        InstanceContext context = context();
+        Duration timeout = graph.spec().end().timeout();
+        return context == null || timeout == null || phase.isEnded() || requireFlow().cancelling
+                ? WorkflowState.NEVER
+                : context.begunMs + timeout.toMillis();
+    }
+
+    /** Returns the tasks that wait for their children. The instance must be unpacked. */
+    public List<StageRun> openCalls() {
+        return graph.flow.hasCalls
+                ? tasks().stream().filter(StageRun::isCalling).toList()
+                : List.of();
+    }
+
+    boolean hasIdentity(PartitionPipeline pipeline) {
+        return identity != null || pipeline.keyForms.salt() != 0;
+    }
+
+    /** Returns the id of a record that a run of the instance makes. Part of the stored format. */
+    UUID workId(PartitionPipeline pipeline, int number, String record) {
+        // Only a term from before feature level 14 has neither an origin nor a salt.
+        long origin =
+                identity != null
+                        ? identity.origin()
+                        : hasIdentity(pipeline) ? pipeline.keyForms.salt() : startedMs ^ keyHash;
+        String cause =
+                identity != null && identity.work() != null
+                        ? identity.work().toString()
+                        : origin + "/" + offset;
+        String name = pipeline.name + "@" + cause + "#" + number + "/" + record;
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     }
 
     public WorkflowState requireFlow() {
@@ -207,9 +301,10 @@ public final class PipelineInstance {
     public boolean canCompensate() {
         return flow != null
                 && (!graph.flow.recovering.isEmpty()
-                        || tasks().stream().anyMatch(StageRun::awaitsResult))
+                        || tasks().stream()
+                                .anyMatch(task -> task.awaitsResult() || task.isCalling()))
                 && !truncated
-                && !tasks().isEmpty();
+                && !(tasks().isEmpty() && flow.loops().isEmpty());
     }
 
     /** Returns why a stage or item was given up; empty if the timeline has dropped the line. */
@@ -292,6 +387,7 @@ public final class PipelineInstance {
         }
         if (flow != null) {
             flow.mail().forEach(mail -> mail.blob = replacement.apply(mail.blob));
+            flow.loops().forEach(loop -> loop.again = replacement.apply(loop.again));
         }
     }
 
@@ -316,63 +412,6 @@ public final class PipelineInstance {
     }
 
     void note(TimelineNote note) {
-        int dropped =
-                note.kind() == TimelineNote.Kind.FAILED
-                        ? surplusFailure(note.stage())
-                        : note.kind() == TimelineNote.Kind.POSTPONED && note.attempt() > 2
-                                ? lastPostponement(note.stage())
-                                : -1;
-        if (dropped < 0 && notes.length >= runs.length + EXTRA_NOTES) {
-            dropped = oldestExpendable();
-        }
-        if (dropped < 0) {
-            notes = Arrays.copyOf(notes, notes.length + 1);
-        } else {
-            System.arraycopy(notes, dropped + 1, notes, dropped, notes.length - dropped - 1);
-        }
-        notes[notes.length - 1] = note;
-    }
-
-    /**
-     * Returns the position of the second failure in the stage's latest row of failures, or -1 if
-     * the row is short.
-     */
-    private int surplusFailure(int stage) {
-        int found = 0;
-        int second = -1;
-        for (int i = notes.length - 1; i >= 0; i--) {
-            if (notes[i].stage() == stage && notes[i].kind() != TimelineNote.Kind.POSTPONED) {
-                if (notes[i].kind() != TimelineNote.Kind.FAILED) {
-                    break;
-                }
-                found++;
-                second = found == KEPT_FAILURES - 1 ? i : second;
-            }
-        }
-        return found >= KEPT_FAILURES ? second : -1;
-    }
-
-    /** Returns how often the tasks of a stage have been postponed. */
-    int postponements(int stage) {
-        int last = lastPostponement(stage);
-        return last < 0 ? 0 : notes[last].attempt();
-    }
-
-    private int lastPostponement(int stage) {
-        int i = notes.length - 1;
-        while (i >= 0
-                && (notes[i].stage() != stage || notes[i].kind() != TimelineNote.Kind.POSTPONED)) {
-            i--;
-        }
-        return i;
-    }
-
-    private int oldestExpendable() {
-        for (int i = 0; i < notes.length / 2; i++) {
-            if (notes[i].kind() != TimelineNote.Kind.DONE) {
-                return i;
-            }
-        }
-        return 0;
+        notes = InstanceTimeline.add(notes, note, runs.length);
     }
 }

@@ -8,6 +8,8 @@ import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.model.CopyItem;
 import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.StageRunFlag;
+import io.hadron.core.pipeline.state.input.TriggerIdSegment;
+import io.hadron.core.pipeline.state.input.TriggerIds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -201,6 +203,10 @@ public final class PipelineMirrorState {
     void takeOver(List<Optional<TargetPartition>> targets, OutputLanes lanes) {
         Invariant.check(!merging, "a pipeline takes over half a round");
         for (int i = 0; i < unplaced.size(); i++) {
+            if (unplaced.get(i).isNotice()) {
+                pipeline.notices.add(unplaced.get(i).notice());
+                continue;
+            }
             PortableRow.Addressed next = unplaced.get(i).output(pipeline);
             targets.get(i).ifPresent(target -> lanes.add(target, next.stream(), next.output()));
         }

@@ -104,6 +104,14 @@ public final class PipelineSnapshotReader {
             state.pipelines.values().forEach(pipeline -> pipeline.spiller.read(in));
             state.spillPolicy.mark();
         }
+        if (state.rules.sparesHealthyWork()) {
+            for (PartitionPipeline pipeline : state.pipelines.values()) {
+                pipeline.notices.read(in, this::blob);
+                pipeline.calls.read(in);
+                pipeline.instances.turns.used = in.readFlag();
+                pipeline.instances.turns.last = in.readNumber();
+            }
+        }
         if (state.identified && !in.atEnd()) {
             ListCodec.each(in, () -> state.formerHeads.put(text(), in.readNumber()));
         }

@@ -118,6 +118,14 @@ public final class PipelineSnapshotWriter {
             out.writeFlag(state.identified);
             state.pipelines.values().forEach(pipeline -> pipeline.spiller.write(out));
         }
+        if (state.rules.sparesHealthyWork()) {
+            for (PartitionPipeline pipeline : state.pipelines.values()) {
+                pipeline.notices.write(out, this::write);
+                pipeline.calls.write(out);
+                out.writeFlag(pipeline.instances.turns.used);
+                out.writeNumber(pipeline.instances.turns.last);
+            }
+        }
         if (!state.formerHeads.isEmpty()) {
             ListCodec.write(
                     out,

@@ -3,6 +3,8 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.model.CallEntry;
+import io.hadron.core.pipeline.model.CallVerdict;
 import io.hadron.core.pipeline.model.CopyEntry;
 import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.InputEvent;
@@ -140,6 +142,8 @@ public final class PipelineState {
                 identified =
                         identified
                                 || e.events().stream().anyMatch(event -> event.identity() != null);
+                workflows =
+                        workflows || e.events().stream().anyMatch(event -> event.context() != null);
                 change(e.pipeline(), e.atMs(), p -> starts.started(p, e));
             }
             case PipelineEntry.KeysChosen e -> {
@@ -158,6 +162,8 @@ public final class PipelineState {
             case PipelineEntry.Received e ->
                     change(e.pipeline(), e.atMs(), p -> p.waits.received(e));
             case EventRoutingEntry e -> event(e);
+            case CallEntry e -> call(e);
+            case PipelineEntry.HistoryExpired e -> expired(e);
             case CopyEntry e -> copied(require(e.pipeline()), e);
             case PipelineEntry.TimedOut e ->
                     change(e.pipeline(), e.atMs(), p -> p.waits.timedOut(e));
@@ -166,7 +172,8 @@ public final class PipelineState {
             case PipelineEntry.ClockSet e ->
                     require(e.pipeline()).waits.wallAheadMs = e.wallAheadMs();
             case PipelineEntry.Reread e -> require(e.pipeline()).input.rereadFrom = -1;
-            case PipelineEntry.Admitted e -> change(e.pipeline(), e.atMs(), p -> p.admit(e.atMs()));
+            case PipelineEntry.Admitted e ->
+                    change(e.pipeline(), e.atMs(), p -> p.admission.admit(e.atMs()));
             case PipelineEntry.Doubled e -> require(e.pipeline()).input.markDuplicate(e.offset());
             case PipelineEntry.Marked e ->
                     change(e.ref().pipeline(), e.atMs(), p -> attempts.marked(p, e));
@@ -208,6 +215,7 @@ public final class PipelineState {
     public List<byte[]> snapshot(Runnable onChunk) {
         weightSinceSnapshot = 0;
         spillPolicy.run(onChunk);
+        payloads.snapshotTaken();
         return PipelineSnapshotWriter.encode(this, onChunk);
     }
 
@@ -237,10 +245,10 @@ public final class PipelineState {
     private void change(ObjectId id, long atMs, Consumer<PartitionPipeline> change) {
         lastMs = Math.max(lastMs, atMs);
         PartitionPipeline pipeline = require(id);
-        boolean behind = pipeline.canAdmit();
+        boolean behind = pipeline.admission.canAdmit();
         change.accept(pipeline);
         if (!behind) {
-            pipeline.admit(atMs);
+            pipeline.admission.admit(atMs);
         }
         pipeline.settle();
     }
@@ -253,6 +261,33 @@ public final class PipelineState {
         } else {
             apply.andThen(PartitionPipeline::settle).accept(require(entry.pipeline()));
         }
+    }
+
+    private void call(CallEntry entry) {
+        requireRules(PipelineRules.HANDLERS, "an entry of calls");
+        PartitionPipeline pipeline = require(entry.pipeline());
+        switch (entry) {
+            case CallEntry.NoticeSent e -> pipeline.calls.sent(e);
+            case CallEntry.Answered e -> change(pipeline.id, e.atMs(), p -> p.calls.answered(e));
+            case CallEntry.Reminded e -> pipeline.calls.reminded(e);
+            case CallEntry.CalleeSeen e -> pipeline.calls.seen(e);
+            case CallEntry.Recalled e -> {
+                if (!pipeline.ends.answerAgain(e.caller(), true)) {
+                    pipeline.ends.refuse(
+                            e.caller(), CallVerdict.FAILED, "has no instance for this call");
+                }
+            }
+        }
+        pipeline.settle();
+    }
+
+    private void expired(PipelineEntry.HistoryExpired entry) {
+        requireRules(PipelineRules.HANDLERS, "an expiry of the history");
+        PartitionPipeline pipeline = require(entry.pipeline());
+        pipeline.instances.history.stream()
+                .limit(pipeline.instances.history.size() - entry.kept())
+                .forEach(ended -> ended.blobs().forEach(payloads::purge));
+        pipeline.shortenHistory(entry.kept());
     }
 
     private void copied(PartitionPipeline pipeline, CopyEntry entry) {
@@ -271,12 +306,14 @@ public final class PipelineState {
                         pipeline.graphs.values().stream()
                                 .anyMatch(graph -> graph.spec().isWorkflow());
                 pipeline.following.merge(e.most());
+                workflows |= pipeline.instances.hasChildren();
             }
             case CopyEntry.TakenOver e -> {
                 pipeline.following.takeOver(e.targets(), outputs);
                 pipeline.following = null;
+                pipeline.calls.takenOver();
                 // The document here may let more instances run than that of the source.
-                change(pipeline.id, e.atMs(), p -> p.admit(e.atMs()));
+                change(pipeline.id, e.atMs(), p -> p.admission.admit(e.atMs()));
             }
         }
     }

@@ -7,6 +7,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
+import io.hadron.core.pipeline.state.NoticeQueue.InstanceNotice;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,8 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * An instance or an unplaced output in a form that any cluster can read: it holds no id of an
- * object, and names its payloads only by their sizes. Part of the stored format.
+ * An instance, a notice or an unplaced output in a form that any cluster can read: it holds no id
+ * of an object, and names its payloads only by their sizes. Part of the stored format.
  */
 public final class PortableRow {
     private static final int ROW_BYTES = 150;
@@ -124,6 +125,23 @@ public final class PortableRow {
         });
     }
 
+    /** A notice has an empty text where an output has its stream. */
+    private static PortableRow of(InstanceNotice notice) {
+        return new PortableRow((out, blobs) -> {
+            out.writeText("");
+            notice.write(out, blobs);
+        });
+    }
+
+    public boolean isNotice() {
+        return bytes.length > 0 && bytes[0] == 0;
+    }
+
+    public InstanceNotice notice() {
+        ByteReader in = new ByteReader(bytes().position(1));
+        return InstanceNotice.read(in, payloads(in));
+    }
+
     public Addressed output(PartitionPipeline pipeline) {
         ByteReader in = new ByteReader(bytes());
         return new Addressed(
@@ -157,7 +175,9 @@ public final class PortableRow {
         };
     }
 
-    /** Returns the outputs of a pipeline that are not in their streams yet. */
+    /**
+     * Returns the outputs of a pipeline that are not in their streams yet, followed by its notices.
+     */
     public static List<PortableRow> unplaced(PartitionPipeline pipeline, OutputLanes lanes) {
         if (pipeline.following != null) {
             return List.copyOf(pipeline.following.unplaced);
@@ -169,6 +189,7 @@ public final class PortableRow {
                     .filter(output -> output.ref().pipeline().equals(pipeline.id))
                     .forEach(output -> rows.add(of(lane, output)));
         }
+        pipeline.notices.all().forEach(notice -> rows.add(of(notice)));
         return rows;
     }
 }

@@ -1,8 +1,10 @@
 package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.RepeatSpec;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.state.InstanceContext.LoopRounds;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -12,10 +14,28 @@ import org.jspecify.annotations.Nullable;
 /** Moves an unpacked instance to the newest revision. Stages are paired by name. */
 public record RevisionChange(PipelineInstance instance, RevisionGraph from, RevisionGraph to) {
     /**
-     * Returns why the progress of the instance does not fit, without the stages that begin anew; or
-     * null.
+     * Returns why the progress of the instance does not fit, without the stages and loops that
+     * begin anew; or null.
      */
-    public @Nullable String misfit(BitSet anew) {
+    public @Nullable String misfit(BitSet anew, BitSet restartedLoops) {
+        for (LoopRounds loop :
+                instance.flow == null ? List.<LoopRounds>of() : instance.flow.loops()) {
+            if (!restartedLoops.get(loop.stage) && !keepsLoop(loop.stage)) {
+                return "revision "
+                        + to.revision()
+                        + " ends the loop of "
+                        + from.stage(loop.stage).name()
+                        + ", changes its 'with', or moves a stage out of it";
+            }
+        }
+        for (int wait : instance.flow == null ? List.<Integer>of() : from.flow.waits) {
+            if (!keepsQueue(wait)) {
+                return "revision "
+                        + to.revision()
+                        + " would lose the events in the queue of "
+                        + from.stage(wait).name();
+            }
+        }
         BitSet past = new BitSet();
         for (int stage : from.flow.order.reversed()) {
             if (past.get(stage) || (instance.runs[stage] != null && !anew.get(stage))) {
@@ -32,6 +52,25 @@ public record RevisionChange(PipelineInstance instance, RevisionGraph from, Revi
         return null;
     }
 
+    /** A stage that left its loop would get the idempotency key of the first round again. */
+    private boolean keepsLoop(int last) {
+        RepeatSpec now = position(last) < 0 ? null : to.stage(position(last)).repeat();
+        return now != null
+                && now.with().equals(Objects.requireNonNull(from.stage(last).repeat()).with())
+                && from.flow.order.stream()
+                        .allMatch(stage ->
+                                from.flow.loopOf(stage) != last
+                                        || position(stage) < 0
+                                        || to.flow.loopOf(position(stage)) == position(last));
+    }
+
+    private boolean keepsQueue(int wait) {
+        int queue = from.flow.bit(wait) & from.flow.queuedWaits;
+        return instance.requireFlow().mail().stream().noneMatch(mail -> mail.isFreeFor(queue))
+                || ((to.flow.bit(position(wait)) & to.flow.queuedWaits) != 0
+                        && types(to, position(wait)).containsAll(types(from, wait)));
+    }
+
     private @Nullable String difference(int stage) {
         StageSpec old = from.stage(stage);
         String passed = "the stage " + old.name() + ", which the instance has reached";
@@ -42,6 +81,9 @@ public record RevisionChange(PipelineInstance instance, RevisionGraph from, Revi
         if ((old.await() == null) != (now.await() == null)
                 || !Objects.equals(old.each(), now.each())) {
             return "changes 'await' or 'each' of " + passed;
+        }
+        if (!Objects.equals(old.call(), now.call())) {
+            return "changes 'call' or 'with' of " + passed;
         }
         if (!samePredecessors(old, now)) {
             return "changes what comes before " + passed;
@@ -74,6 +116,7 @@ public record RevisionChange(PipelineInstance instance, RevisionGraph from, Revi
         StageSpec old = from.stage(stage);
         StageSpec now = to.stage(position(stage));
         return now.await() == null
+                && Objects.equals(old.call(), now.call())
                 && Objects.equals(old.each(), now.each())
                 && samePredecessors(old, now)
                 // A skipped stage before it may have to run in the new revision.
@@ -98,8 +141,8 @@ public record RevisionChange(PipelineInstance instance, RevisionGraph from, Revi
     }
 
     /** The runs stay the same objects, so attempts at parallel stages go on. */
-    void apply(PartitionPipeline pipeline) {
-        String misfit = misfit(new BitSet());
+    void apply(PartitionPipeline pipeline, long atMs, String who) {
+        String misfit = misfit(new BitSet(), new BitSet());
         Invariant.check(misfit == null, "an instance moves although %s", String.valueOf(misfit));
         pipeline.instances.heapBytes -= instance.heapBytes();
         @Nullable StageRun[] runs = new StageRun[to.size()];
@@ -119,6 +162,7 @@ public record RevisionChange(PipelineInstance instance, RevisionGraph from, Revi
                         .map(this::moved)
                         .toArray(TimelineNote[]::new);
         if (instance.flow != null) {
+            instance.flow.loops().forEach(loop -> loop.stage = position(loop.stage));
             for (EventMailbox.Mail mail : instance.flow.mail()) {
                 mail.matches = movedWaits(mail.matches);
                 mail.takenBy = movedWaits(mail.takenBy);
@@ -132,6 +176,13 @@ public record RevisionChange(PipelineInstance instance, RevisionGraph from, Revi
         }
         pipeline.instances.heapBytes += instance.heapBytes();
         pipeline.failures.outputs().renumber(pipeline.id, instance.offset, this::position);
+        if (from.spec().end().timeout() == null) {
+            pipeline.waits.beginTimeout(instance, atMs);
+        }
+        pipeline.instances.note(
+                instance,
+                TimelineNote.of(
+                        atMs, TimelineNote.Kind.REVISED, who, Long.toString(to.revision())));
         to.users++;
         from.users--;
         pipeline.dropUnusedGraphs();

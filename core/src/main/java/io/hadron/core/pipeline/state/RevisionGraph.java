@@ -40,6 +40,9 @@ public final class RevisionGraph {
     public final WorkflowGraph flow;
     public final InstanceHeapSizes sizes;
 
+    /** The stages with a limit. */
+    public final List<StageSpec> limited;
+
     /** The open and ended instances of this revision. */
     int users;
 
@@ -60,18 +63,26 @@ public final class RevisionGraph {
         this.predecessors = new int[count][];
         this.kept = new boolean[count][];
         for (int i = 0; i < count; i++) {
-            predecessors[i] = stage(i).predecessors().stream().mapToInt(spec::stageIndex).toArray();
+            predecessors[i] =
+                    spec.predecessors(stage(i)).stream().mapToInt(spec::stageIndex).toArray();
             kept[i] = new boolean[stage(i).outputs().size()];
         }
         for (StageSpec stage : spec.stages()) {
-            for (StageSpec.Dependency needed :
-                    Stream.concat(stage.needs().stream(), stage.uses().stream()).toList()) {
-                int from = spec.stageIndex(needed.stage());
-                kept[from][stage(from).outputIndex(needed.output())] = true;
+            stage.needs().forEach(this::keep);
+            stage.uses().forEach(this::keep);
+            if (stage.repeat() != null) {
+                keep(new StageSpec.Dependency(stage.name(), stage.repeat().with()));
             }
         }
+        spec.end().returns().forEach(this::keep);
+        this.limited = spec.stages().stream().filter(stage -> stage.limit() != null).toList();
         this.flow = new WorkflowGraph(spec, predecessors);
         this.sizes = InstanceHeapSizes.of(spec);
+    }
+
+    private void keep(StageSpec.Dependency needed) {
+        int from = spec.stageIndex(needed.stage());
+        kept[from][stage(from).outputIndex(needed.output())] = true;
     }
 
     public PipelineRules rules() {

@@ -50,7 +50,9 @@ public final class SnapshotEnums {
                     TimelineNote.Kind.REDRIVEN,
                     TimelineNote.Kind.POSTPONED,
                     TimelineNote.Kind.DROPPED,
-                    TimelineNote.Kind.LATE_RESULT);
+                    TimelineNote.Kind.LATE_RESULT,
+                    TimelineNote.Kind.ROUND,
+                    TimelineNote.Kind.IGNORED);
     static final List<PartitionPipeline.Count> COUNTS =
             List.of(
                     PartitionPipeline.Count.STARTED,

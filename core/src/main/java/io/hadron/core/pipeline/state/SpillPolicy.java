@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline.state;
 
+import io.hadron.core.pipeline.state.input.TriggerIds;
 import io.hadron.core.rows.RowBudget;
 import java.util.function.ToLongFunction;
 
@@ -70,7 +71,8 @@ public final class SpillPolicy {
      */
     public boolean awaitsOutputs(PartitionPipeline pipeline) {
         return pipeline.instances.rows.size() > 0
-                && state.outputs.heapBytes(pipeline.id) > state.rows.budget().stepBytes();
+                && state.outputs.heapBytes(pipeline.id) + pipeline.notices.heapBytes()
+                        > state.rows.budget().stepBytes();
     }
 
     public boolean mayRead() {

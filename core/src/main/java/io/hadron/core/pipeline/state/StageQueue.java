@@ -3,19 +3,32 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.pipeline.model.StageRunFlag;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.NavigableSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
  * The unfinished runs of one stage of a pipeline, over all revisions. There is one queue for first
  * attempts and retries, oldest event first.
+ *
+ * <p>Items, rounds and the tasks of tenants take turns instead. Each gets a turn after the last one
+ * of its instance or tenant, and not before the turn that is being served.
  */
 public final class StageQueue {
-    final TreeSet<StageRun> due = new TreeSet<>(StageQueue::byEvent);
+    final TreeSet<StageRun> due = new TreeSet<>(StageQueue::byTurn);
     final TreeSet<StageRun> later =
             new TreeSet<>(
                     Comparator.<StageRun>comparingLong(run -> run.dueMs)
                             .thenComparing(StageQueue::byEvent));
+
+    /** The last turn of each instance or tenant that has one ahead of {@link #serving}. */
+    private final Map<Long, Integer> lastTurns = new TreeMap<>();
+
+    private int serving;
+
+    /** The leader has due tasks and free workers, but no permit. Not stored. */
+    private boolean heldBack;
 
     /** Runs that are ready or taken. */
     int active;
@@ -81,6 +94,47 @@ public final class StageQueue {
         return uncertain;
     }
 
+    public boolean isHeldBack() {
+        return heldBack;
+    }
+
+    public void noteHeldBack(boolean held) {
+        heldBack = held;
+    }
+
+    /** Turns wrap around, so only their distance counts. */
+    private static int byTurn(StageRun a, StageRun b) {
+        return a.turn != b.turn ? a.turn - b.turn : byEvent(a, b);
+    }
+
+    private void addDue(StageRun run) {
+        PipelineInstance instance = run.instance;
+        run.turn = serving;
+        if (instance.graph.rules.sparesHealthyWork()
+                && (instance.tenant() != 0
+                        || run.item >= 0
+                        || instance.graph.flow.loopOf(run.stage) >= 0)) {
+            int last = lastTurns.getOrDefault(owner(run), serving);
+            run.turn = (last - serving > 0 ? last : serving) + 1;
+            lastTurns.put(owner(run), run.turn);
+        }
+        due.add(run);
+    }
+
+    private boolean removeDue(StageRun run) {
+        if (!due.isEmpty() && due.first().equals(run)) {
+            serving = run.turn;
+        }
+        if (!lastTurns.isEmpty()) {
+            lastTurns.remove(owner(run), run.turn);
+        }
+        return due.remove(run);
+    }
+
+    private static long owner(StageRun run) {
+        return run.instance.tenant() != 0 ? run.instance.tenant() : -1 - run.instance.offset;
+    }
+
     private static int byEvent(StageRun a, StageRun b) {
         int order = Long.compare(a.instance.offset, b.instance.offset);
         return order != 0 ? order : a.item - b.item;
@@ -121,11 +175,15 @@ public final class StageQueue {
     }
 
     public void queue(StageRun run) {
-        (run.dueMs > 0 ? later : due).add(run);
+        if (run.dueMs > 0) {
+            later.add(run);
+        } else {
+            addDue(run);
+        }
     }
 
     public void unqueue(StageRun run) {
-        if (run.state == StageRun.State.READY && run.lease == null && !due.remove(run)) {
+        if (run.state == StageRun.State.READY && run.lease == null && !removeDue(run)) {
             later.remove(run);
         }
     }
@@ -145,7 +203,7 @@ public final class StageQueue {
     /** Makes the runs due whose back-off is over. */
     public void promote(long nowMs) {
         while (!later.isEmpty() && later.first().dueMs <= nowMs) {
-            due.add(later.removeFirst());
+            addDue(later.removeFirst());
         }
     }
 }

@@ -1,12 +1,13 @@
 package io.hadron.core.pipeline.state;
 
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.model.StageSpec;
-import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.model.StageRunFlag;
 import io.hadron.core.pipeline.model.TimelineNote;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -78,6 +79,12 @@ public sealed class StageRun permits FanOutStageRun {
 
     /** The outputs of a stage that is done. */
     Result @Nullable [] results;
+
+    /** Null unless the stage has {@code call}, and has begun. */
+    @Nullable ChildCall child;
+
+    /** The place among the due tasks of its stage; see {@link StageQueue}. Not stored. */
+    int turn;
 
     /** The leader's open offer. Like the flag, it is not part of the stored state. */
     @Nullable Lease lease;
@@ -168,6 +175,15 @@ public sealed class StageRun permits FanOutStageRun {
 
     public String worker() {
         return worker;
+    }
+
+    public @Nullable ChildCall child() {
+        return child;
+    }
+
+    /** Tells whether the task waits for the end of its child. */
+    public boolean isCalling() {
+        return state == State.WAITING && child != null;
     }
 
     public @Nullable Lease lease() {
@@ -321,30 +337,64 @@ public sealed class StageRun permits FanOutStageRun {
 
     /** Returns the id of a record that this task makes, or null. Part of the stored format. */
     @Nullable UUID recordId(PartitionPipeline pipeline, String record) {
-        EventIdentity event = instance.identity;
-        if (event == null) {
-            long salt = pipeline.keyForms.salt();
-            if (salt == 0) {
-                return null;
-            }
-            event = new EventIdentity(salt, null);
+        return instance.hasIdentity(pipeline) ? workId(pipeline, record) : null;
+    }
+
+    UUID workId(PartitionPipeline pipeline, String record) {
+        int round = instance.round(stage);
+        return instance.workId(
+                pipeline,
+                number,
+                spec().name() + (round > 1 ? "~" + round : "") + "/" + item + "/" + record);
+    }
+
+    /** Returns the id of one of the {@link #results}, or null. */
+    @Nullable UUID outputId(PartitionPipeline pipeline, int index) {
+        Result[] all = results();
+        int position = 0;
+        while (position < index && all[index - position - 1].output == all[index].output) {
+            position++;
         }
-        String cause =
-                event.work() != null
-                        ? event.work().toString()
-                        : event.origin() + "/" + instance.offset;
-        String name =
-                pipeline.name
-                        + "@"
-                        + cause
-                        + "#"
-                        + number
-                        + "/"
-                        + spec().name()
-                        + "/"
-                        + item
-                        + "/"
-                        + record;
-        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+        return recordId(pipeline, spec().outputs().get(all[index].output).name() + "/" + position);
+    }
+
+    /**
+     * The latest call of a task. Part of the stored format.
+     *
+     * @param id see {@code CallAddress.id}
+     * @param generation the earlier children that have undone their work. The child's idempotency
+     *     keys follow from it
+     * @param undone this child has begun to undo its work
+     * @param partition of the child's input; -1 = the call is not sent yet
+     * @param offset of the child; -1 = unknown
+     */
+    public record ChildCall(long id, int generation, boolean undone, int partition, long offset) {
+        ChildCall at(int newPartition, long newOffset) {
+            return new ChildCall(id, generation, undone, newPartition, newOffset);
+        }
+
+        static void write(ByteWriter out, @Nullable ChildCall call) {
+            out.writeFlag(call != null);
+            if (call != null) {
+                out.writeSigned(call.id);
+                PipelineLogCodec.numbers(
+                        out,
+                        call.generation,
+                        call.undone ? 1 : 0,
+                        call.partition + 1L,
+                        call.offset + 1);
+            }
+        }
+
+        static @Nullable ChildCall read(ByteReader in) {
+            return in.readFlag()
+                    ? new ChildCall(
+                            in.readSigned(),
+                            in.readInt(),
+                            in.readFlag(),
+                            in.readInt() - 1,
+                            in.readNumber() - 1)
+                    : null;
+        }
     }
 }

@@ -10,6 +10,7 @@ import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.state.input.EventOfferHistory;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -114,10 +115,29 @@ public final class StrayEventState {
                 TimelineNote.of(entry.atMs(), TimelineNote.Kind.RECEIVED, "", entry.text()));
     }
 
+    /** Reports something that an instance has found itself. */
+    void note(
+            StrayEventReport.Kind kind,
+            int count,
+            PipelineInstance instance,
+            String text,
+            long atMs) {
+        note(
+                new StrayEventReport(
+                        kind,
+                        count,
+                        Long.toString(instance.offset),
+                        text,
+                        "",
+                        atMs + pipeline.waits.wallAheadMs));
+    }
+
     private void note(StrayEventReport stray) {
         noted.merge(stray.kind(), stray, StrayEventReport::then);
         if (stray.kind() == StrayEventReport.Kind.UNCLAIMED
-                || stray.kind() == StrayEventReport.Kind.KEYLESS) {
+                || stray.kind() == StrayEventReport.Kind.KEYLESS
+                || stray.kind() == StrayEventReport.Kind.LATE
+                || stray.kind() == StrayEventReport.Kind.OVERFLOW) {
             pipeline.count(PartitionPipeline.Count.UNCLAIMED, stray.count());
         }
     }
@@ -146,9 +166,22 @@ public final class StrayEventState {
         }
     }
 
+    /** A reminder may cross the answer of a child that leaves the history at once. */
+    void rememberCall(long id) {
+        remember(0, id);
+    }
+
+    boolean isRecentCall(long id) {
+        return isRecent(0, id);
+    }
+
     public boolean isRecent(InputEvent event) {
-        for (int i = 0; event.id() != 0 && i < Math.min(remembered, recent.length); i++) {
-            if (recent[i] == (event.keyHash() ^ event.id())) {
+        return isRecent(event.keyHash(), event.id());
+    }
+
+    private boolean isRecent(long keyHash, long id) {
+        for (int i = 0; id != 0 && i < Math.min(remembered, recent.length); i++) {
+            if (recent[i] == (keyHash ^ id)) {
                 return true;
             }
         }

@@ -6,10 +6,15 @@ import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Received;
+import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.model.WorkflowGraph;
 import io.hadron.core.pipeline.state.EventMailbox.Mail;
 import io.hadron.core.pipeline.state.StageRun.State;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -48,6 +53,14 @@ public final class WaitApplier {
         return pipeline.keys.isKept()
                 && pipeline.graphs.values().stream()
                         .anyMatch(graph -> !graph.flow.eventTypes.isEmpty());
+    }
+
+    /** Lets the {@code timeout} of the instance's revision count from a time, if it has one. */
+    void beginTimeout(PipelineInstance instance, long atMs) {
+        if (instance.graph.spec().end().timeout() != null) {
+            instance.requireFlow().openContext().begunMs =
+                    Math.clamp(atMs + wallAheadMs, 1, Long.MAX_VALUE / 2);
+        }
     }
 
     void begin(StageRun run, StageSpec.Await await, long atMs) {
@@ -179,16 +192,75 @@ public final class WaitApplier {
             PipelineInstance instance = pipeline.instance(offset);
             EventMailbox mailbox = instance.requireFlow().openMailbox();
             marking.accept(mailbox);
+            int matches = accepting(instance, entry, source);
+            if (matches == 0) {
+                pipeline.packing.close();
+                continue;
+            }
             pipeline.instances.historyBytes += instance.phase.isEnded() ? blob.historyBytes() : 0;
             mailbox.mail.add(
-                    new Mail(
-                            payloads.hold(blob),
-                            event.dueMs(),
-                            event.truncated(),
-                            instance.graph.flow.waitsFor(entry.type())));
+                    new Mail(payloads.hold(blob), event.dueMs(), event.truncated(), matches));
             pipeline.instances.note(instance, note);
             resolve(instance, entry.atMs() + wallAheadMs, false, entry.atMs());
             pipeline.packing.close();
+        }
+    }
+
+    /**
+     * Returns the waits that may take an event. If the waits of a loop refuse it, that is reported.
+     */
+    private int accepting(PipelineInstance instance, Received entry, int source) {
+        WorkflowGraph graph = instance.graph.flow;
+        int matches = graph.waitsFor(entry.type());
+        if ((matches & graph.repeatedWaits) == 0) {
+            return matches;
+        }
+        BitSet left = new DerivedStageStates(instance).left();
+        int open = InstancePacking.lacking(instance, left);
+        int queues = matches & graph.queuedWaits & InstancePacking.repeating(graph, left);
+        open |= queued(instance, queues) < PipelineLimits.QUEUED_EVENTS ? queues : 0;
+        if ((matches & open) != 0) {
+            return matches & (open | ~graph.repeatedWaits);
+        }
+        String why =
+                queues != 0
+                        ? ": the queue is full"
+                        : ": its wait has had an event, or has ended, in this round";
+        // Only the last such line is kept, so that a flood of events displaces no other.
+        instance.notes =
+                Arrays.stream(instance.notes)
+                        .filter(note ->
+                                note.kind() != TimelineNote.Kind.IGNORED || note.stage() >= 0)
+                        .toArray(TimelineNote[]::new);
+        instance.note(
+                TimelineNote.of(
+                        entry.atMs(),
+                        TimelineNote.Kind.IGNORED,
+                        "",
+                        describe(entry, source) + why));
+        pipeline.strays.note(
+                queues != 0 ? StrayEventReport.Kind.OVERFLOW : StrayEventReport.Kind.LATE,
+                1,
+                instance,
+                entry.type(),
+                entry.atMs());
+        return 0;
+    }
+
+    private static int queued(PipelineInstance instance, int waits) {
+        return waits == 0
+                ? 0
+                : (int)
+                        instance.requireFlow().mail().stream()
+                                .filter(mail -> mail.isFreeFor(waits))
+                                .count();
+    }
+
+    /** Reports the events that an instance leaves in its queues when it ends. */
+    void reportQueued(PipelineInstance instance, long atMs) {
+        int left = queued(instance, instance.graph.flow.queuedWaits);
+        if (left > 0) {
+            pipeline.strays.note(StrayEventReport.Kind.LATE, left, instance, "", atMs);
         }
     }
 

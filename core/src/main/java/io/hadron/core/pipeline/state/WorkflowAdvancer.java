@@ -42,6 +42,9 @@ record WorkflowAdvancer(PartitionPipeline pipeline, PipelineInstance instance, l
             pipeline.instances.move(
                     instance,
                     states.any(State.PARKED) ? InstancePhase.PARKED : InstancePhase.WAITING);
+            if (instance.phase == InstancePhase.PARKED) {
+                pipeline.ends.report(instance, atMs);
+            }
         }
     }
 
@@ -139,6 +142,10 @@ record WorkflowAdvancer(PartitionPipeline pipeline, PipelineInstance instance, l
             beginItems(each);
         } else if (spec.await() != null) {
             pipeline.waits.begin(newRun(stage), spec.await(), atMs);
+        } else if (spec.call() != null) {
+            StageRun run = newRun(stage);
+            run.state = State.PENDING;
+            beginPending(run);
         } else {
             StageRun run = newRun(stage);
             pipeline.queue(run).add(run);
@@ -154,11 +161,16 @@ record WorkflowAdvancer(PartitionPipeline pipeline, PipelineInstance instance, l
     private void beginPending(StageRun task) {
         if (task.state == State.PENDING) {
             task.marks = task.number == instance.run ? task.lastingMarks() : 0;
+            task.child = task.number == instance.run ? task.child : null;
             task.attempts = 0;
             task.dueMs = 0;
             task.sinceMs = atMs;
             task.number = instance.run;
-            pipeline.change(task, State.READY);
+            if (task.spec().call() == null) {
+                pipeline.change(task, State.READY);
+            } else {
+                pipeline.calls.begin(task);
+            }
         }
     }
 
@@ -176,7 +188,8 @@ record WorkflowAdvancer(PartitionPipeline pipeline, PipelineInstance instance, l
     }
 
     /**
-     * Stops what has begun of a stage, except for running attempts and outcomes that must be known.
+     * Stops what has begun of a stage, except for running attempts, children, and outcomes that
+     * must be known.
      */
     void stop(int stage) {
         StageRun run = instance.runs[stage];
@@ -184,7 +197,9 @@ record WorkflowAdvancer(PartitionPipeline pipeline, PipelineInstance instance, l
             return;
         }
         for (StageRun task : run.tasks()) {
-            if (!task.state.isEnded()
+            boolean awaitsChild = task.isCalling() && pipeline.calls.cancel(task, true);
+            if (!awaitsChild
+                    && !task.state.isEnded()
                     && task.state != State.TAKEN
                     && !task.mayBeAtWorker()
                     && !task.awaitsResult()) {

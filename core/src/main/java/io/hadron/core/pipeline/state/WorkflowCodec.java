@@ -8,6 +8,7 @@ import io.hadron.core.pipeline.model.EntryEnums;
 import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.state.StageRun.ChildCall;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -15,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The bytes of an instance of a workflow, in snapshots and in a {@link PackedInstance}. */
 final class WorkflowCodec {
+    // The flags of an instance.
+    private static final int CANCELLING = 1;
+    private static final int HAS_CONTEXT = 2;
+
     private WorkflowCodec() {}
 
     static void writeMarks(ByteWriter out, StageRun run) {
@@ -37,7 +42,11 @@ final class WorkflowCodec {
             boolean withOutcomes) {
         void flow(WorkflowState flow) {
             out.writeSigned(flow.keyCheck);
-            out.writeFlag(flow.cancelling);
+            out.writeByte(
+                    (flow.cancelling ? CANCELLING : 0) | (flow.context == null ? 0 : HAS_CONTEXT));
+            if (flow.context != null) {
+                flow.context.write(out, blobs);
+            }
             mailbox(flow.mailbox);
         }
 
@@ -107,6 +116,9 @@ final class WorkflowCodec {
             if (withOutcomes) {
                 writeMarks(out, run);
             }
+            if (run.spec().call() != null) {
+                ChildCall.write(out, run.child);
+            }
             if (run.state != StageRun.State.DONE) {
                 out.writeSigned(run.sinceMs - run.instance.startedMs);
                 out.writeNumber(run.dueMs);
@@ -134,7 +146,9 @@ final class WorkflowCodec {
             boolean withOutcomes) {
         WorkflowState flow() {
             WorkflowState flow = new WorkflowState(in.readSigned());
-            flow.cancelling = in.readFlag();
+            int flags = in.readByte();
+            flow.cancelling = (flags & CANCELLING) != 0;
+            flow.context = (flags & HAS_CONTEXT) == 0 ? null : InstanceContext.read(in, blobs);
             flow.mailbox = mailbox();
             return flow;
         }
@@ -209,6 +223,7 @@ final class WorkflowCodec {
             if (withOutcomes) {
                 readMarks(in, run);
             }
+            run.child = run.spec().call() == null ? null : ChildCall.read(in);
             if (run.state != StageRun.State.DONE) {
                 run.sinceMs = run.instance.startedMs + in.readSigned();
                 run.dueMs = in.readNumber();

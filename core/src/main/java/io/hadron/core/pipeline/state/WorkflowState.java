@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline.state;
 
+import io.hadron.core.pipeline.state.InstanceContext.LoopRounds;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,9 @@ public final class WorkflowState {
 
     /** Null before the first event, and while the instance is packed. */
     @Nullable EventMailbox mailbox;
+
+    /** Null unless the instance has something of feature level 19. */
+    @Nullable InstanceContext context;
 
     /** The instance was cancelled with compensation. */
     boolean cancelling;
@@ -56,6 +60,17 @@ public final class WorkflowState {
 
     public int listBytes() {
         return listBytes;
+    }
+
+    InstanceContext openContext() {
+        if (context == null) {
+            context = new InstanceContext();
+        }
+        return context;
+    }
+
+    List<LoopRounds> loops() {
+        return context == null ? List.of() : context.loops;
     }
 
     EventMailbox openMailbox() {

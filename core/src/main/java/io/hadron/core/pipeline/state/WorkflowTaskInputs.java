@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline.state;
 
+import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.model.WorkflowGraph;
@@ -38,8 +39,7 @@ public final class WorkflowTaskInputs {
         List<Integer> counts = new ArrayList<>();
         inputs.add(instance.root);
         for (WorkflowGraph.Source source : node.inputs()) {
-            StageRun from = instance.runs[source.stage()];
-            if (from == null || !from.gives(source.output())) {
+            if (!instance.gives(source)) {
                 counts.add(-1);
             } else {
                 List<PayloadRef> records = records(instance, source);
@@ -57,8 +57,22 @@ public final class WorkflowTaskInputs {
                 instance.cancels(task.stage));
     }
 
+    /** Returns the event with which a task starts its child. */
+    static PayloadRef eventOfChild(StageRun task) {
+        StageSpec stage = task.spec();
+        if (stage.each() == null && Objects.requireNonNull(stage.call()).with() == null) {
+            return task.instance.root;
+        }
+        return records(task.instance, task.instance.graph.flow.node(task.stage).needs().getLast())
+                .get(Math.max(0, task.item));
+    }
+
     /** Returns the records of an output that is present. */
     public static List<PayloadRef> records(PipelineInstance instance, WorkflowGraph.Source source) {
+        PayloadRef again = instance.again(source);
+        if (again != null) {
+            return List.of(again);
+        }
         int wait = instance.graph.flow.bit(source.stage());
         if (wait != 0 && source.output() > 0) {
             return List.of(PayloadRef.TIMEOUT);
@@ -140,10 +154,38 @@ public final class WorkflowTaskInputs {
                         + ", but a list has at most 1,000";
             }
         }
+        long returned = instance.caller() == null ? 0 : returnedBytes(task, pieces);
+        if (returned > PipelineLimits.RETURNED_BYTES) {
+            return "the results for the caller would have "
+                    + returned
+                    + " bytes, 512 KiB are allowed; pass the address of large data";
+        }
         return keepsMore && bytes > PipelineLimits.KEPT_BYTES
                 ? "the instance would keep "
                         + bytes
                         + " bytes of outputs for later stages, 16 MiB are allowed; pass the address of large data"
                 : null;
+    }
+
+    /** Returns the size of the results with these outputs, or 0 if they add nothing. */
+    private static long returnedBytes(StageRun task, List<PipelineEntry.Piece> pieces) {
+        PipelineInstance instance = task.instance;
+        List<WorkflowGraph.Source> returns = instance.graph.flow.returns;
+        long added =
+                pieces.stream()
+                        .filter(piece ->
+                                returns.contains(
+                                        new WorkflowGraph.Source(task.stage, piece.output())))
+                        .mapToLong(PipelineEntry.Piece::size)
+                        .sum();
+        return added == 0
+                ? 0
+                : added
+                        + returns.stream()
+                                .filter(source ->
+                                        instance.gives(source) && instance.again(source) == null)
+                                .flatMap(source -> records(instance, source).stream())
+                                .mapToLong(PayloadRef::size)
+                                .sum();
     }
 }

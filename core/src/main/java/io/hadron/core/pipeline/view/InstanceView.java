@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline.view;
 
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.state.DerivedStageStates;
@@ -167,6 +168,34 @@ public final class InstanceView {
     public List<Stage> stages() {
         StageViews views = new StageViews(unpacked(), new DerivedStageStates(unpacked()));
         return IntStream.range(0, instance.graph().size()).mapToObj(views::stage).toList();
+    }
+
+    /** Returns the round of a stage, from 1; 0 if the stage lies in no loop. */
+    public int round(int stage) {
+        return instance.graph().flow.loopOf(stage) < 0 ? 0 : instance.round(stage);
+    }
+
+    /** Tells whether this attempt of a stage has started its present round. */
+    public boolean wasRepeatedBy(String stage, int attempt) {
+        int index = instance.graph().spec().stageIndex(stage);
+        return index >= 0 && instance.wasRepeatedBy(index, attempt);
+    }
+
+    public @Nullable CallAddress caller() {
+        return instance.caller();
+    }
+
+    /** Returns the tasks of a stage that have called a child. */
+    public List<StageRun> calls(int stage) {
+        StageRun run = unpacked().stageRun(stage);
+        return run == null
+                ? List.of()
+                : run.tasks().stream().filter(task -> task.child() != null).toList();
+    }
+
+    /** See {@code PipelineInstance.deadlineMs}. */
+    public long deadlineMs() {
+        return instance.deadlineMs();
     }
 
     public Work work(int stage) {

@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline.view;
 
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.StartLimit;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.state.InstanceOffsets;
@@ -16,8 +17,8 @@ import io.hadron.core.pipeline.state.PortableRow;
 import io.hadron.core.pipeline.state.RevisionGraph;
 import io.hadron.core.pipeline.state.StageQueue;
 import io.hadron.core.pipeline.state.StageRun;
-import io.hadron.core.pipeline.state.TriggerIds;
 import io.hadron.core.pipeline.state.WorkflowState;
+import io.hadron.core.pipeline.state.input.TriggerIds;
 import io.hadron.core.rows.RowKey;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -159,7 +160,9 @@ public final class PipelineView {
         }
         Set<QualifiedName> streams = new TreeSet<>();
         pipeline.graphs().values().forEach(graph -> streams.addAll(graph.streams()));
-        rows.forEach(output -> streams.add(output.output(pipeline).stream()));
+        rows.stream()
+                .filter(row -> !row.isNotice())
+                .forEach(output -> streams.add(output.output(pipeline).stream()));
         return new CopySummary(active - taken, taken, rows.size(), streams);
     }
 
@@ -213,7 +216,7 @@ public final class PipelineView {
 
     /** Returns how many more events may start instances now. */
     public int room() {
-        return pipeline.room();
+        return pipeline.admission.room();
     }
 
     /**
@@ -310,13 +313,26 @@ public final class PipelineView {
                 : 0;
     }
 
+    /** Returns the limit of a stage if it keeps tasks from free workers now; otherwise null. */
+    public @Nullable StartLimit limitThatHolds(String stage) {
+        int index = graph().spec().stageIndex(stage);
+        StageQueue queue = pipeline.stages().get(stage);
+        return index >= 0 && queue != null && queue.isHeldBack()
+                ? graph().stage(index).limit()
+                : null;
+    }
+
+    public boolean isTenantFull(long offset) {
+        return pipeline.admission.isTenantFull(pipeline.instances.require(offset));
+    }
+
     public boolean holdsLists() {
         return pipeline.packing.listBytes() > 0;
     }
 
-    /** Returns the number of committed outputs that are not in their streams yet. */
+    /** Returns the number of committed outputs and notices that are not in their streams yet. */
     public long unplaced() {
-        return unplacedOutputs().count();
+        return unplacedOutputs().count() + pipeline.notices.size();
     }
 
     private Stream<PendingOutput> unplacedOutputs() {
@@ -373,7 +389,7 @@ public final class PipelineView {
         for (RevisionGraph graph : pipeline.graphs().reversed().values()) {
             int index = graph.spec().stageIndex(name);
             if (index >= 0) {
-                return graph.stage(index).await() != null;
+                return !graph.stage(index).hasWorker();
             }
         }
         return false;

@@ -136,7 +136,9 @@ public final class PipelinesView {
     }
 
     public boolean hasOutputs() {
-        return !state.outputs.busy().isEmpty();
+        return !state.outputs.busy().isEmpty()
+                || state.pipelines().values().stream()
+                        .anyMatch(pipeline -> pipeline.notices.size() > 0);
     }
 
     /** Returns the lanes that have batches to send. */

@@ -8,11 +8,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the origin of the event; without one, an id of the pipeline
  * @param work replaces id, partition and offset; null = the key names the event's place
- * @param lasting the key is based on an {@code EventIdentity}
+ * @param lasting the key is based on an {@code EventIdentity}, or names a round, so only the leader
+ *     can build it
+ * @param round of the stage's loop, from 1
  */
 public record StageKeyBuilder(
-        String pipeline, long id, long offset, @Nullable UUID work, String stage, boolean lasting) {
-    /** Without {@link #work}, released workers build the same text themselves. */
+        String pipeline,
+        long id,
+        long offset,
+        @Nullable UUID work,
+        String stage,
+        boolean lasting,
+        int round) {
+    public StageKeyBuilder inRound(int other) {
+        return new StageKeyBuilder(pipeline, id, offset, work, stage, lasting, other);
+    }
+
+    /**
+     * In the first round and without {@link #work}, released workers build the same text
+     * themselves.
+     */
     public String text(int partition, int run, int item) {
         String event = work != null ? work.toString() : id + "/" + partition + "/" + offset;
         return pipeline
@@ -21,6 +36,7 @@ public record StageKeyBuilder(
                 + (run > 1 ? "#" + run : "")
                 + "/"
                 + stage
+                + (round > 1 ? "~" + round : "")
                 + (item >= 0 ? "/" + item : "");
     }
 }

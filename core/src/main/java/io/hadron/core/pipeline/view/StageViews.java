@@ -5,6 +5,7 @@ import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.WorkflowGraph;
 import io.hadron.core.pipeline.state.DerivedStageStates;
 import io.hadron.core.pipeline.state.FanOutStageRun;
+import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.StageRun.State;
@@ -88,6 +89,10 @@ record StageViews(PipelineInstance instance, DerivedStageStates states) {
     }
 
     static List<InstanceView.Value> values(PipelineInstance instance, int stage, int output) {
+        PayloadRef again = instance.again(new WorkflowGraph.Source(stage, output));
+        if (again != null) {
+            return List.of(new InstanceView.Value(0, StageRun.Result.UNKNOWN, again));
+        }
         StageRun run = instance.stageRun(stage);
         if (run == null || !run.gives(output)) {
             return List.of();
@@ -131,7 +136,11 @@ record StageViews(PipelineInstance instance, DerivedStageStates states) {
         return Stream.concat(
                         Stream.concat(spec.onFailure().stream(), spec.after().stream())
                                 .filter(open),
-                        Stream.concat(spec.needs().stream(), spec.uses().stream())
+                        Stream.concat(
+                                        spec.needs().stream(),
+                                        spec.uses().stream()
+                                                .filter(used ->
+                                                        !instance.graph().spec().startsRound(used)))
                                 .filter(needed -> open.test(needed.stage()))
                                 .map(String::valueOf))
                 .distinct()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.state.input.TriggerIds;
 import io.hadron.core.rows.Rows;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

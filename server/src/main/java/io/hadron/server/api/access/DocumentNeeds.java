@@ -3,8 +3,11 @@ package io.hadron.server.api.access;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.Spec;
 import io.hadron.core.model.SpecReference;
@@ -57,6 +60,27 @@ final class DocumentNeeds {
                 && wish.mirror() != null
                 && !(view.object(document.ref()) instanceof SchemaObject.StreamInfo now
                         && wish.mirror().equals(now.spec().mirror()));
+    }
+
+    /**
+     * A call writes to the input of its child, and brings back what the child has made of that
+     * stream. A new child needs its own rights.
+     */
+    static Needs toCall(MetadataView view, DesiredObject document) {
+        List<ObjectName> callees =
+                document.spec() instanceof PipelineSpec spec ? spec.callees() : List.of();
+        return Needs.each(
+                callees,
+                name -> {
+                    QualifiedName callee = document.name().sibling(name);
+                    SchemaObject.PipelineInfo child = view.pipeline(callee);
+                    if (child == null) {
+                        return Needs.change(ObjectRef.of(Kind.PIPELINE, callee));
+                    }
+                    ObjectRef input = ObjectRef.stream(callee.sibling(child.spec().input()));
+                    return Needs.object(Right.PUBLISH, input)
+                            .and(Needs.object(Right.CONSUME, input));
+                });
     }
 
     /** The further needs if the object exists. */

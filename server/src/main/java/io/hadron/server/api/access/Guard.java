@@ -146,7 +146,10 @@ public final class Guard {
     }
 
     private @Nullable Failure document(DesiredObject document) {
-        Failure refusal = refusal(DocumentNeeds.of(document));
+        Failure refusal =
+                refusal(
+                        DocumentNeeds.of(document)
+                                .and(DocumentNeeds.toCall(metadata.get(), document)));
         if (refusal != null
                 && WorkNeeds.isPrescribed(metadata.get(), document)
                 && allows(Right.WORK, Target.of(document.ref()))) {

@@ -2,13 +2,13 @@ package io.hadron.server.api.schema;
 
 import io.hadron.control.quota.DiskQuotas;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.model.JsonText;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.proto.wire.DescribeResponse;
 import io.hadron.proto.wire.GetResponse;
 import io.hadron.proto.wire.ObjectInfo;
-import io.hadron.server.audit.JsonText;
 import java.util.function.Supplier;
 
 /** Adds the use of its disk quota to each namespace in an answer. */

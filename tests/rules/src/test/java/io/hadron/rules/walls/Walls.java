@@ -12,6 +12,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -87,6 +88,7 @@ final class Walls {
             }
         }
         rules.put("only appliers write the state of pipelines", onlyAppliersWritePipelines());
+        rules.put("only appliers change the seen events", onlyAppliersChangeSeenEvents());
         rules.put("readers meet a partition at one interface", readersUseOneInterface());
         rules.put("protocols stay before the door", protocolsStayBeforeTheDoor());
         rules.put("tools use one interface of the client", toolsUseOneInterface());
@@ -178,6 +180,30 @@ final class Walls {
                                                 DescribedPredicate.describe(
                                                         "arrays", JavaClass::isArray))))
                 .because("a change that no entry makes is missing on the other replicas");
+    }
+
+    /** The compiler cannot guard a subpackage, whose changing methods must be public. */
+    static ArchRule onlyAppliersChangeSeenEvents() {
+        return noClasses()
+                .that()
+                .resideOutsideOfPackage("io.hadron.core.pipeline.state..")
+                .should()
+                .callMethodWhere(
+                        DescribedPredicate.describe(
+                                "changes the seen events",
+                                call ->
+                                        call.getTargetOwner()
+                                                        .getPackageName()
+                                                        .equals(
+                                                                "io.hadron.core.pipeline.state.input")
+                                                && changes(call.getTarget())))
+                .because("a change that no entry makes is missing on the other replicas");
+    }
+
+    private static boolean changes(AccessTarget.MethodCallTarget method) {
+        return method.getRawReturnType().isEquivalentTo(void.class)
+                ? !method.getName().startsWith("write")
+                : List.of("add", "takeStaged").contains(method.getName());
     }
 
     static ArchRule readersUseOneInterface() {

@@ -138,7 +138,8 @@ final class ShopPartition {
                         head.getOffset(),
                         null,
                         stage,
-                        false);
+                        false,
+                        Math.max(1, head.getLoopRound()));
         return LedgerSabotage.key(
                 scene.bug,
                 sent.isEmpty() ? own.text(index, head.getRun(), item) : sent,

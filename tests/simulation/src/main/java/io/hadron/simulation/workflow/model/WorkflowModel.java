@@ -1,6 +1,7 @@
 package io.hadron.simulation.workflow.model;
 
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.pipeline.model.CallEntry;
 import io.hadron.core.pipeline.model.CopyEntry;
 import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.InputEvent;
@@ -138,6 +139,7 @@ public final class WorkflowModel {
                     throw new IllegalStateException("no client causes " + entry);
             case PipelineEntry.OutcomeEntry _,
                     EventRoutingEntry _,
+                    CallEntry _,
                     PipelineEntry.OfRows _,
                     PipelineEntry.OfHandlers _ ->
                     throw new IllegalStateException(

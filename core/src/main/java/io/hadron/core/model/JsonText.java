@@ -1,4 +1,4 @@
-package io.hadron.server.audit;
+package io.hadron.core.model;
 
 import java.util.HexFormat;
 import java.util.List;
@@ -25,6 +25,18 @@ public final class JsonText {
 
     public JsonText put(String name, JsonText object) {
         name(name).append(object);
+        return this;
+    }
+
+    /**
+     * Adds a text as it is if it is an object or an array of JSON, and else as a string. The line
+     * may then be more than ASCII.
+     */
+    public JsonText putValue(String name, String text) {
+        if (!JsonSyntax.isContainer(text)) {
+            return put(name, text);
+        }
+        name(name).append(text);
         return this;
     }
 

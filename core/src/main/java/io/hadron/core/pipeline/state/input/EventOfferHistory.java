@@ -1,4 +1,4 @@
-package io.hadron.core.pipeline.state;
+package io.hadron.core.pipeline.state.input;
 
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
@@ -49,16 +49,16 @@ public final class EventOfferHistory {
         return Collections.unmodifiableSortedMap(sights);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return sights.isEmpty() && reached.isEmpty();
     }
 
-    void seen(EventRoutingEntry.OffersSeen entry) {
+    public void seen(EventRoutingEntry.OffersSeen entry) {
         sights.put(entry.source(), entry.sight());
         keptOf(entry.source()).removeIf(offset -> offset >= entry.sight().end());
     }
 
-    void passed(int source, EventOfferPosition position) {
+    public void passed(int source, EventOfferPosition position) {
         SequencedSet<Long> taken = kept.get(source);
         if (taken != null) {
             taken.addAll(position.taken());
@@ -78,7 +78,7 @@ public final class EventOfferHistory {
         return taken != null && taken.contains(offset);
     }
 
-    void handed(EventRoutingEntry.Handed entry) {
+    public void handed(EventRoutingEntry.Handed entry) {
         reached.merge(entry.taker(), entry.position().passed(), Math::max);
         List<Long> taken = entry.position().taken();
         // A question may arrive twice.
@@ -127,7 +127,7 @@ public final class EventOfferHistory {
         };
     }
 
-    void write(ByteWriter out) {
+    public void write(ByteWriter out) {
         ListCodec.write(
                 out,
                 sights.entrySet(),
@@ -146,7 +146,7 @@ public final class EventOfferHistory {
         }
     }
 
-    void read(ByteReader in) {
+    public void read(ByteReader in) {
         ListCodec.each(
                 in,
                 () -> {

@@ -1,4 +1,4 @@
-package io.hadron.core.pipeline.state;
+package io.hadron.core.pipeline.state.input;
 
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
@@ -35,7 +35,7 @@ public final class TriggerIds {
     private final TriggerIdStore store;
     private long evictedMs;
 
-    TriggerIds(Rows rows) {
+    public TriggerIds(Rows rows) {
         this.store = new TriggerIdStore(rows);
     }
 
@@ -43,7 +43,7 @@ public final class TriggerIds {
      * Remembers a trigger, and returns false if it is known. The key counts too, so a producer that
      * gives two orders one id loses neither.
      */
-    boolean add(InputEvent trigger, long atMs, long dedupeMs) {
+    public boolean add(InputEvent trigger, long atMs, long dedupeMs) {
         if (trigger.id() == 0) {
             return true;
         }
@@ -71,12 +71,12 @@ public final class TriggerIds {
     }
 
     /** See {@code PipelineEntry.IdsClosed}. */
-    void closeNewest() {
+    public void closeNewest() {
         append(new TriggerIdSegment(segments.getLast().lastMs));
     }
 
     /** See {@code PipelineEntry.IdsForgotten}. */
-    void forgetOldest(boolean early) {
+    public void forgetOldest(boolean early) {
         TriggerIdSegment oldest = segments.remove();
         store.remove(oldest);
         evictedMs = early ? oldest.lastMs : evictedMs;
@@ -125,7 +125,7 @@ public final class TriggerIds {
         ListCodec.write(out, segments, segment -> segment.write(out));
     }
 
-    void read(ByteReader in) {
+    public void read(ByteReader in) {
         evictedMs = in.readNumber();
         ListCodec.each(in, () -> append(TriggerIdSegment.read(in)));
     }
@@ -133,35 +133,35 @@ public final class TriggerIds {
     // ------------------------------------------------------------------ rows
 
     /** Estimates the changed rows that would bring the ids within their part of the heap. */
-    long dueBytes() {
+    public long dueBytes() {
         return store.dueBytes(segments.peekLast());
     }
 
     /** Returns the part of {@link #dueBytes} that ids have caused since the {@link #mark}. */
-    long grownBytes() {
+    public long grownBytes() {
         return store.grownBytes(segments.peekLast());
     }
 
-    void mark() {
+    public void mark() {
         store.mark();
     }
 
-    boolean mayRead() {
+    public boolean mayRead() {
         return store.mayRead(segments.peekLast());
     }
 
-    void spill() {
+    public void spill() {
         store.spill(segments.peekLast());
     }
 
-    void loadSpilled() {
+    public void loadSpilled() {
         segments.forEach(store::fetch);
         staged.forEach(store::fetch);
         store.drop();
     }
 
     /** Deletes the rows of a deleted pipeline. */
-    void drop() {
+    public void drop() {
         store.drop();
     }
 
@@ -174,7 +174,7 @@ public final class TriggerIds {
         }
     }
 
-    void readWithRows(ByteReader in) {
+    public void readWithRows(ByteReader in) {
         evictedMs = in.readNumber();
         store.read(in);
         ListCodec.each(in, () -> append(store.readSegment(in)));
@@ -248,7 +248,7 @@ public final class TriggerIds {
     }
 
     /** Takes a segment of an unfinished round, so that it can leave the heap. */
-    void stage(TriggerIdSegment segment) {
+    public void stage(TriggerIdSegment segment) {
         segment.staged = true;
         staged.add(segment);
         store.add(segment);
@@ -256,20 +256,20 @@ public final class TriggerIds {
     }
 
     /** Undoes {@link #stage}. */
-    List<ByteBuffer> takeStaged() {
+    public List<ByteBuffer> takeStaged() {
         List<ByteBuffer> all =
                 staged.stream().map(each -> CopyItem.encode(store.readable(each)::write)).toList();
         dropStaged();
         return all;
     }
 
-    void dropStaged() {
+    public void dropStaged() {
         staged.forEach(store::remove);
         staged.clear();
     }
 
     /** Ends a round. The kept segments are followed by the staged ones, and then by the others. */
-    void endRound(Kept kept, List<TriggerIdSegment> others) {
+    public void endRound(Kept kept, List<TriggerIdSegment> others) {
         for (int i = 0; i < kept.from && !isEmpty(); i++) {
             store.remove(segments.removeFirst());
         }

@@ -1,4 +1,4 @@
-package io.hadron.core.pipeline.state;
+package io.hadron.core.pipeline.state.input;
 
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;

@@ -1,0 +1,295 @@
+package io.hadron.core.pipeline.state;
+
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
+import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.TargetPartition;
+import io.hadron.core.pipeline.model.CallEntry;
+import io.hadron.core.pipeline.model.CallVerdict;
+import io.hadron.core.pipeline.model.ListCodec;
+import io.hadron.core.pipeline.model.NoticeBody;
+import io.hadron.core.pipeline.model.NoticeBody.Request;
+import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.StageRunFlag;
+import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.state.NoticeQueue.InstanceNotice;
+import io.hadron.core.pipeline.state.StageRun.ChildCall;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the rules of the tasks that call other pipelines. {@link EndReporter} has those of their
+ * children. Part of the stored format.
+ */
+public final class CallApplier {
+    /** No driver computes this mark, so it makes the next leader remind all children. */
+    private static final long UNSEEN = 0;
+
+    /** See {@link CallEntry.CalleeSeen}. */
+    private final SortedMap<String, Long> marks = new TreeMap<>();
+
+    private final PartitionPipeline pipeline;
+
+    CallApplier(PartitionPipeline pipeline) {
+        this.pipeline = pipeline;
+    }
+
+    /** Returns the pipelines that a revision in use calls. */
+    public SortedSet<String> callees() {
+        SortedSet<String> names = new TreeSet<>();
+        pipeline.graphs
+                .values()
+                .forEach(graph -> graph.spec().callees().forEach(name -> names.add(name.value())));
+        return names;
+    }
+
+    /** Returns null before the first {@link CallEntry.CalleeSeen}. */
+    public @Nullable Long mark(String callee) {
+        return marks.get(callee);
+    }
+
+    /** The state has come from another cluster, where calls or answers may have stayed behind. */
+    void takenOver() {
+        callees().forEach(callee -> marks.put(callee, UNSEEN));
+    }
+
+    /** Begins a task. One whose last child may have done its work asks for that child again. */
+    void begin(StageRun task) {
+        ChildCall last = task.child;
+        if (last == null || !task.is(StageRunFlag.TRIED)) {
+            int generation = last == null ? 0 : last.generation() + (last.undone() ? 1 : 0);
+            UUID id =
+                    task.workId(
+                            pipeline,
+                            "call "
+                                    + task.instance.graph.revision()
+                                    + " after "
+                                    + (last == null ? 0 : last.id()));
+            task.child =
+                    new ChildCall(
+                            id.getMostSignificantBits() ^ id.getLeastSignificantBits(),
+                            generation,
+                            false,
+                            -1,
+                            -1);
+        }
+        pipeline.change(task, StageRun.State.WAITING);
+        request(task);
+    }
+
+    private void request(StageRun task) {
+        boolean sent = child(task).partition() >= 0;
+        send(
+                task,
+                sent && task.instance.cancels(task.stage)
+                        ? Request.COMPENSATE
+                        : sent ? Request.REMIND : Request.START);
+    }
+
+    /**
+     * Tells the child of an open call to end. Returns false if the call is not sent, and so never
+     * will be.
+     */
+    boolean cancel(StageRun task, boolean compensate) {
+        boolean sent = child(task).partition() >= 0;
+        if (sent) {
+            send(task, compensate ? Request.COMPENSATE : Request.CANCEL);
+        }
+        return sent;
+    }
+
+    private void send(StageRun task, Request request) {
+        PipelineInstance instance = task.instance;
+        ChildCall child = child(task);
+        var call =
+                new NoticeBody.Call(
+                        request,
+                        callee(task),
+                        child.partition(),
+                        task.spec().name(),
+                        task.item,
+                        child.id());
+        pipeline.notices.add(
+                new InstanceNotice(
+                        instance.offset,
+                        call.starts()
+                                ? work(task)
+                                : task.workId(pipeline, request + " " + child.id()),
+                        instance.hops + 1,
+                        call,
+                        call.starts()
+                                ? List.of(WorkflowTaskInputs.eventOfChild(task))
+                                : List.of()));
+    }
+
+    /** The child's idempotency keys follow from this id. */
+    private UUID work(StageRun task) {
+        return task.workId(pipeline, "child " + child(task).generation());
+    }
+
+    private static ChildCall child(StageRun task) {
+        return Objects.requireNonNull(task.child);
+    }
+
+    private static String callee(StageRun task) {
+        return Objects.requireNonNull(task.spec().call()).pipeline().value();
+    }
+
+    /**
+     * Returns the task that has made a call, unless it has called again since. It is a copy if the
+     * instance is packed.
+     */
+    public @Nullable StageRun caller(long offset, String stage, int item, long id) {
+        StageRun task = pipeline.readTask(offset, stage, item);
+        return task != null
+                        && task.child != null
+                        && task.child.id() == id
+                        && !task.instance.phase.isEnded()
+                ? task
+                : null;
+    }
+
+    void sent(CallEntry.NoticeSent entry) {
+        InstanceNotice notice = pipeline.notices.remove();
+        TargetPartition target = entry.target();
+        if (target == null) {
+            return;
+        }
+        PipelineEntry.Ref ref = new PipelineEntry.Ref(pipeline.id, Math.max(0, notice.offset()), 0);
+        int index = -1;
+        if (notice.body() instanceof NoticeBody.Call call
+                && call.request() == Request.START
+                && caller(notice.offset(), call.stage(), call.item(), call.id()) != null) {
+            PipelineInstance instance = pipeline.instance(notice.offset());
+            StageRun task =
+                    Objects.requireNonNull(
+                            instance.task(
+                                    instance.graph.spec().stageIndex(call.stage()), call.item()));
+            task.child = child(task).at(target.partition(), -1);
+            ref = pipeline.ref(task);
+            index = 0;
+        }
+        pipeline.failures
+                .outputs()
+                .add(
+                        target,
+                        QualifiedName.parse(entry.stream()),
+                        new PendingOutput(
+                                pipeline.payloads.next(entry.size()),
+                                pipeline.name,
+                                ref,
+                                PendingOutput.NOTICE,
+                                index,
+                                notice.hops(),
+                                null,
+                                notice.work()));
+    }
+
+    /** The record of a call is in the child's input. Its offset is that of the child. */
+    void placed(@Nullable StageRun task, PendingOutput call, long offset) {
+        if (task != null && task.isCalling() && offset >= 0 && work(task).equals(call.work())) {
+            task.child = child(task).at(child(task).partition(), offset);
+        }
+    }
+
+    void reminded(CallEntry.Reminded entry) {
+        for (StageRun task : pipeline.instance(entry.offset()).openCalls()) {
+            if (callee(task).equals(entry.callee()) && child(task).partition() >= 0) {
+                // If the child is lost, the reminder starts it at another offset.
+                task.child = child(task).at(child(task).partition(), -1);
+                request(task);
+            }
+        }
+    }
+
+    void seen(CallEntry.CalleeSeen entry) {
+        marks.put(entry.callee(), entry.mark());
+        marks.keySet().retainAll(callees());
+    }
+
+    void answered(CallEntry.Answered entry) {
+        PipelineInstance instance = pipeline.instance(entry.ref().offset());
+        StageRun task =
+                Objects.requireNonNull(instance.task(entry.ref().stage(), entry.ref().item()));
+        Invariant.check(
+                task.isCalling()
+                        || (task.state == StageRun.State.PARKED
+                                && entry.verdict() == CallVerdict.DONE),
+                "an answer for a task that is %s",
+                task.state);
+        ChildCall call = child(task);
+        task.child =
+                new ChildCall(
+                        call.id(),
+                        call.generation(),
+                        entry.verdict() == CallVerdict.UNDONE,
+                        entry.offset() < 0 ? call.partition() : entry.partition(),
+                        entry.offset());
+        if (entry.verdict() == CallVerdict.OPEN) {
+            return;
+        }
+        StageRun stage = instance.runs[task.stage];
+        finish(task, entry);
+        if (stage instanceof FanOutStageRun each && !instance.phase.isEnded()) {
+            each.sum();
+            if (each.state == StageRun.State.DONE) {
+                pipeline.instances.note(
+                        instance,
+                        each.ended(
+                                TimelineNote.Kind.DONE,
+                                entry.atMs(),
+                                Math.max(0, entry.atMs() - each.sinceMs),
+                                ""));
+            }
+        }
+        if (!instance.isParked(OptionalInt.empty())) {
+            pipeline.instances.parked.remove(instance);
+        }
+        pipeline.goOn(instance, entry.atMs());
+    }
+
+    private void finish(StageRun task, CallEntry.Answered entry) {
+        long tookMs = Math.max(0, entry.atMs() - task.sinceMs);
+        if (entry.verdict() == CallVerdict.DONE) {
+            new AttemptApplier(pipeline.payloads, pipeline.failures.outputs())
+                    .produce(
+                            pipeline,
+                            task,
+                            new PipelineEntry.Produced(
+                                    entry.ref(),
+                                    entry.atMs(),
+                                    tookMs,
+                                    entry.absent(),
+                                    entry.pieces()));
+            return;
+        }
+        pipeline.endAttempt(task, entry.atMs(), tookMs, entry.reason());
+        task.set(StageRunFlag.TRIED, entry.verdict() == CallVerdict.UNKNOWN);
+        task.set(StageRunFlag.HAD_EFFECT, entry.verdict() == CallVerdict.UNKNOWN);
+        // The task has left its queue, and is no open call while the failure is judged.
+        task.state = StageRun.State.PENDING;
+        pipeline.failures.giveUp(task, entry.atMs(), entry.reason());
+    }
+
+    void write(ByteWriter out) {
+        ListCodec.write(
+                out,
+                marks.entrySet(),
+                mark -> {
+                    out.writeText(mark.getKey());
+                    out.writeSigned(mark.getValue());
+                });
+    }
+
+    void read(ByteReader in) {
+        ListCodec.each(in, () -> marks.put(in.readText(), in.readSigned()));
+    }
+}
