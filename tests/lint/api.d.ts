@@ -81,6 +81,20 @@ export interface BinaryHeader {
   base64: string;
 }
 
+/** The other end of a call. */
+export interface CallLink {
+  /** the name with its namespace */
+  pipeline: string;
+  /** of the instance; null while the call is on its way */
+  id: string | null;
+  /** the stage that calls */
+  stage: string;
+  /** the item of that stage; null = it has no each */
+  index: number | null;
+  /** of the calling task; empty in a link to the caller */
+  state: string;
+}
+
 /** The result of cancelling instances. */
 export interface CancelResult {
   /** as namespace/name */
@@ -642,7 +656,7 @@ export interface Finding {
   /** critical if work is refused, or data is at risk */
   severity: 'critical' | 'warning';
   /** a stable word for the trouble */
-  kind: 'node-down' | 'no-controller' | 'only-copy' | 'awaited-witness' | 'possible-loss' | 'healing-blocked' | 'no-spare-node' | 'lost-replicas' | 'tier-unreachable' | 'tier-damaged' | 'tier-conflict' | 'tier-owner' | 'tier-unseen' | 'tier-behind' | 'low-disk' | 'disk-quota' | 'no-kafka-listener' | 'issuer-without-keys' | 'open-issuer' | 'cannot-check' | 'cannot-write' | 'failed-compaction' | 'stopped-mirror' | 'broken-link' | 'lagging-mirror' | 'lost-offsets' | 'stray-records' | 'stuck-schedule' | 'skipped-times' | 'worker-down' | 'low-memory' | 'halted-connector' | 'halted-job' | 'parked-connector' | 'failing-connector' | 'lagging-connector' | 'skipped-records' | 'missed-tombstones' | 'no-worker' | 'unknown-outcome' | 'parked-stage' | 'evaded-unique' | 'unclaimed-events' | 'blocked-key' | 'offset-past-end' | 'lag-without-members' | 'dead-letters' | 'old-transaction' | 'two-replicas' | 'ignored-config' | 'expiring-certificate';
+  kind: 'node-down' | 'no-controller' | 'only-copy' | 'awaited-witness' | 'possible-loss' | 'healing-blocked' | 'no-spare-node' | 'lost-replicas' | 'tier-unreachable' | 'tier-damaged' | 'tier-conflict' | 'tier-owner' | 'tier-unseen' | 'tier-behind' | 'low-disk' | 'disk-quota' | 'no-kafka-listener' | 'issuer-without-keys' | 'open-issuer' | 'cannot-check' | 'cannot-write' | 'failed-compaction' | 'stopped-mirror' | 'broken-link' | 'lagging-mirror' | 'lost-offsets' | 'stray-records' | 'stuck-schedule' | 'skipped-times' | 'worker-down' | 'low-memory' | 'halted-connector' | 'halted-job' | 'parked-connector' | 'failing-connector' | 'lagging-connector' | 'skipped-records' | 'missed-tombstones' | 'no-worker' | 'unknown-outcome' | 'parked-stage' | 'evaded-unique' | 'unclaimed-events' | 'old-revision' | 'blocked-key' | 'offset-past-end' | 'lag-without-members' | 'dead-letters' | 'old-transaction' | 'two-replicas' | 'ignored-config' | 'expiring-certificate';
   /** such as `Group/shop/billing`, `Node/2` or `Cluster` */
   object: string;
   /** the trouble, for people */
@@ -886,6 +900,15 @@ export interface GroupSpec {
     /** The longest delay. At most 7d. */
     to?: string;
   };
+  /** Limits the messages of all partitions together. */
+  limit?: {
+    /** The most messages that start in a second, or in the time of per. */
+    rate?: number;
+    /** The time over which rate is spread evenly. By default 1s. */
+    per?: string;
+    /** The most messages that are handled at a time. */
+    inFlight?: number;
+  };
   /** After this time from a message's first later, later counts as a failed attempt. */
   laterWithin?: string;
   /** A message that is not settled in this time goes to another consumer. */
@@ -941,6 +964,12 @@ export interface InstanceHistory {
   stages: InstanceStage[];
   /** oldest first. Of many failures in a row, the first and the last two are kept */
   timeline: InstanceStep[];
+  /** the instance that has called this one */
+  caller?: CallLink;
+  /** when the pipeline's timeout cancels the instance */
+  deadline?: string;
+  /** whether the instance is queued because its tenant has all its places */
+  tenantFull: boolean;
   /** the event and the outputs; only on request */
   values?: InstanceValue[];
 }
@@ -993,7 +1022,7 @@ export interface InstanceStage {
   at: string | null;
   /** of the last attempt; empty = none */
   worker: string;
-  /** why the stage is SKIPPED or STOPPED; otherwise empty */
+  /** why the stage is SKIPPED or STOPPED, or is held back; otherwise empty */
   detail: string;
   /** the number of items; null unless the stage has each, and has begun */
   items: number | null;
@@ -1015,6 +1044,12 @@ export interface InstanceStage {
   waitsFor: string[];
   /** of a stage that is done */
   outputs: InstanceStageOutput[];
+  /** the current round, if the stage lies in a loop */
+  round?: number;
+  /** the pipeline that the stage calls, with its namespace */
+  calls?: string;
+  /** the instances that it has called; of a long list, only the first open ones */
+  children?: CallLink[];
 }
 
 /** The place of an output. */
@@ -1038,10 +1073,10 @@ export interface InstanceStep {
   /** when it happened */
   at: string;
   /** what happened. INTERRUPTED is an attempt that the broker has ended, and does not count */
-  kind: 'DONE' | 'FAILED' | 'PARKED' | 'RETRIED' | 'CANCELLED' | 'RERUN' | 'DEAD_LETTERED' | 'RECEIVED' | 'GIVEN_UP' | 'COMPENSATING' | 'REVISED' | 'INTERRUPTED' | 'RESOLVED' | 'REDRIVEN' | 'POSTPONED' | 'DROPPED' | 'LATE_RESULT';
+  kind: 'DONE' | 'FAILED' | 'PARKED' | 'RETRIED' | 'CANCELLED' | 'RERUN' | 'DEAD_LETTERED' | 'RECEIVED' | 'GIVEN_UP' | 'COMPENSATING' | 'REVISED' | 'INTERRUPTED' | 'RESOLVED' | 'REDRIVEN' | 'POSTPONED' | 'DROPPED' | 'LATE_RESULT' | 'ROUND' | 'IGNORED';
   /** empty = the whole instance */
   stage: string;
-  /** from 1; 0 for a wait; for RERUN, the number of the new run; for POSTPONED, the number of such answers so far */
+  /** from 1; 0 for a wait; for RERUN and ROUND, the number of the new run or round; for POSTPONED, the number of such answers so far */
   attempt: number;
   /** the duration of the attempt */
   tookMs: number;
@@ -1938,6 +1973,26 @@ export interface PipelineSpec {
   history?: number;
   /** The stream for instances that are given up. Without it they are parked. */
   deadLetter?: string;
+  /** Removes ended instances, with their values, after this time. */
+  historyTime?: string;
+  /** Cancels an instance after this time, with compensation. */
+  timeout?: string;
+  /** The outputs that are the result of an instance, as STAGE.OUTPUT. */
+  returns?: string[];
+  /** Publishes an event when an instance ends or is parked. */
+  events?: {
+    /** The stream for these events. */
+    stream: string;
+    /** The states that have an event. By default all. */
+    states?: ('done' | 'compensated' | 'cancelled' | 'deadLettered' | 'parked')[];
+  };
+  /** Gives free places and tasks to the tenants in turn. */
+  tenants?: {
+    /** The header that names the tenant of an event. Without it the key does. */
+    header?: string;
+    /** The most running instances of one tenant in each partition. By default the pipeline's. */
+    maxParallel?: number;
+  };
   /** The steps of each instance. */
   stages: ({
     /** The name by which workers and other stages know the stage. */
@@ -1952,6 +2007,10 @@ export interface PipelineSpec {
     onFailure?: string[];
     /** A list, as STAGE.OUTPUT. The stage runs once for each record. */
     each?: string;
+    /** A pipeline of the namespace that does the stage, in place of a worker. */
+    call?: string;
+    /** The event of the called pipeline, as STAGE.OUTPUT. By default the item, or the instance's event. */
+    with?: string;
     /** Waits for an event or a time, without a worker. */
     await?: {
       /** Waits for such an event of the input with the instance's key. */
@@ -1960,6 +2019,8 @@ export interface PipelineSpec {
       timeout?: string;
       /** Whether the timeout gives the wait up, or ends it with an output. */
       onTimeout?: 'continue' | 'fail';
+      /** In a loop: up to 100 events wait in order for the coming rounds. */
+      queue?: boolean;
     };
     /** The results of the stage. */
     outputs?: {
@@ -1991,6 +2052,26 @@ export interface PipelineSpec {
       onUnknown?: 'fail' | 'park';
       /** After this time from the stage's begin, later counts as a failed attempt. */
       within?: string;
+    };
+    /** Limits the tasks of all partitions together. */
+    limit?: {
+      /** The most tasks that start in a second, or in the time of per. */
+      rate?: number;
+      /** The time over which rate is spread evenly. By default 1s. */
+      per?: string;
+      /** The most tasks that are handled at a time. */
+      inFlight?: number;
+    };
+    /** Lets an output of the stage start the next round of a loop. */
+    repeat?: {
+      /** The optional output that starts the next round. */
+      with: string;
+      /** The first stage of a round. By default the stage itself. */
+      from?: string;
+      /** The rounds before the instance is parked. A retry grants as many again. */
+      max: number;
+      /** Open instances move to this revision between two rounds, if it fits. */
+      latest?: boolean;
     };
   })[];
 }
@@ -2320,6 +2401,8 @@ export interface ReceivedTask {
   declaredOutputs: TaskLineOutput[];
   /** counts from 1; a postponed attempt keeps its number */
   attempt: number;
+  /** of the stage's loop, from 1; 1 outside any loop */
+  round: number;
   /** equal in all attempts of the task; pass it to other systems */
   idempotencyKey: string;
   /** the attempt fails unless it is settled or extended by then */
@@ -2992,6 +3075,10 @@ export interface StageFigures {
   awaiting: number;
   /** ended instances that have skipped the stage */
   skipped: number;
+  /** a part of waiting: due tasks that have a worker, but wait for the stage's limit */
+  heldBack: number;
+  /** whether the stage calls a pipeline; awaiting then counts its open children */
+  call: boolean;
   /** the names of its workers */
   workers: string[];
 }

@@ -5,6 +5,20 @@ export interface BinaryHeader {
   base64: string;
 }
 
+/** The other end of a call. */
+export interface CallLink {
+  /** the name with its namespace */
+  pipeline: string;
+  /** of the instance; null while the call is on its way */
+  id: string | null;
+  /** the stage that calls */
+  stage: string;
+  /** the item of that stage; null = it has no each */
+  index: number | null;
+  /** of the calling task; empty in a link to the caller */
+  state: string;
+}
+
 /** The result of cancelling instances. */
 export interface CancelResult {
   /** as namespace/name */
@@ -139,6 +153,12 @@ export interface InstanceHistory {
   stages: InstanceStage[];
   /** oldest first. Of many failures in a row, the first and the last two are kept */
   timeline: InstanceStep[];
+  /** the instance that has called this one */
+  caller?: CallLink;
+  /** when the pipeline's timeout cancels the instance */
+  deadline?: string;
+  /** whether the instance is queued because its tenant has all its places */
+  tenantFull: boolean;
   /** the event and the outputs; only on request */
   values?: InstanceValue[];
 }
@@ -155,7 +175,7 @@ export interface InstanceStage {
   at: string | null;
   /** of the last attempt; empty = none */
   worker: string;
-  /** why the stage is SKIPPED or STOPPED; otherwise empty */
+  /** why the stage is SKIPPED or STOPPED, or is held back; otherwise empty */
   detail: string;
   /** the number of items; null unless the stage has each, and has begun */
   items: number | null;
@@ -177,6 +197,12 @@ export interface InstanceStage {
   waitsFor: string[];
   /** of a stage that is done */
   outputs: InstanceStageOutput[];
+  /** the current round, if the stage lies in a loop */
+  round?: number;
+  /** the pipeline that the stage calls, with its namespace */
+  calls?: string;
+  /** the instances that it has called; of a long list, only the first open ones */
+  children?: CallLink[];
 }
 
 /** The place of an output. */
@@ -200,10 +226,10 @@ export interface InstanceStep {
   /** when it happened */
   at: string;
   /** what happened. INTERRUPTED is an attempt that the broker has ended, and does not count */
-  kind: 'DONE' | 'FAILED' | 'PARKED' | 'RETRIED' | 'CANCELLED' | 'RERUN' | 'DEAD_LETTERED' | 'RECEIVED' | 'GIVEN_UP' | 'COMPENSATING' | 'REVISED' | 'INTERRUPTED' | 'RESOLVED' | 'REDRIVEN' | 'POSTPONED' | 'DROPPED' | 'LATE_RESULT';
+  kind: 'DONE' | 'FAILED' | 'PARKED' | 'RETRIED' | 'CANCELLED' | 'RERUN' | 'DEAD_LETTERED' | 'RECEIVED' | 'GIVEN_UP' | 'COMPENSATING' | 'REVISED' | 'INTERRUPTED' | 'RESOLVED' | 'REDRIVEN' | 'POSTPONED' | 'DROPPED' | 'LATE_RESULT' | 'ROUND' | 'IGNORED';
   /** empty = the whole instance */
   stage: string;
-  /** from 1; 0 for a wait; for RERUN, the number of the new run; for POSTPONED, the number of such answers so far */
+  /** from 1; 0 for a wait; for RERUN and ROUND, the number of the new run or round; for POSTPONED, the number of such answers so far */
   attempt: number;
   /** the duration of the attempt */
   tookMs: number;
@@ -328,6 +354,8 @@ export interface ReceivedTask {
   declaredOutputs: TaskLineOutput[];
   /** counts from 1; a postponed attempt keeps its number */
   attempt: number;
+  /** of the stage's loop, from 1; 1 outside any loop */
+  round: number;
   /** equal in all attempts of the task; pass it to other systems */
   idempotencyKey: string;
   /** the attempt fails unless it is settled or extended by then */

@@ -133,6 +133,21 @@ class InstanceStageOutput(TypedDict):
     """the records of a list, whose place is that of its first record; null = no list"""
 
 
+class CallLink(TypedDict):
+    """The other end of a call."""
+
+    pipeline: str
+    """the name with its namespace"""
+    id: str | None
+    """of the instance; null while the call is on its way"""
+    stage: str
+    """the stage that calls"""
+    index: int | None
+    """the item of that stage; null = it has no each"""
+    state: str
+    """of the calling task; empty in a link to the caller"""
+
+
 class InstanceStage(TypedDict):
     """One stage of an instance."""
 
@@ -147,7 +162,7 @@ class InstanceStage(TypedDict):
     worker: str
     """of the last attempt; empty = none"""
     detail: str
-    """why the stage is SKIPPED or STOPPED; otherwise empty"""
+    """why the stage is SKIPPED or STOPPED, or is held back; otherwise empty"""
     items: int | None
     """the number of items; null unless the stage has each, and has begun"""
     itemsDone: int
@@ -168,6 +183,12 @@ class InstanceStage(TypedDict):
     """stages and outputs that are not done"""
     outputs: list[InstanceStageOutput]
     """of a stage that is done"""
+    round: NotRequired[int]
+    """the current round, if the stage lies in a loop"""
+    calls: NotRequired[str]
+    """the pipeline that the stage calls, with its namespace"""
+    children: NotRequired[list[CallLink]]
+    """the instances that it has called; of a long list, only the first open ones"""
 
 
 class InstanceStep(TypedDict):
@@ -175,12 +196,12 @@ class InstanceStep(TypedDict):
 
     at: str
     """when it happened"""
-    kind: Literal["DONE", "FAILED", "PARKED", "RETRIED", "CANCELLED", "RERUN", "DEAD_LETTERED", "RECEIVED", "GIVEN_UP", "COMPENSATING", "REVISED", "INTERRUPTED", "RESOLVED", "REDRIVEN", "POSTPONED", "DROPPED", "LATE_RESULT"]
+    kind: Literal["DONE", "FAILED", "PARKED", "RETRIED", "CANCELLED", "RERUN", "DEAD_LETTERED", "RECEIVED", "GIVEN_UP", "COMPENSATING", "REVISED", "INTERRUPTED", "RESOLVED", "REDRIVEN", "POSTPONED", "DROPPED", "LATE_RESULT", "ROUND", "IGNORED"]
     """what happened. INTERRUPTED is an attempt that the broker has ended, and does not count"""
     stage: str
     """empty = the whole instance"""
     attempt: int
-    """from 1; 0 for a wait; for RERUN, the number of the new run; for POSTPONED, the number of such answers so far"""
+    """from 1; 0 for a wait; for RERUN and ROUND, the number of the new run or round; for POSTPONED, the number of such answers so far"""
     tookMs: int
     """the duration of the attempt"""
     who: str
@@ -306,6 +327,12 @@ class InstanceHistory(TypedDict):
     """the state of each stage"""
     timeline: list[InstanceStep]
     """oldest first. Of many failures in a row, the first and the last two are kept"""
+    caller: NotRequired[CallLink]
+    """the instance that has called this one"""
+    deadline: NotRequired[str]
+    """when the pipeline's timeout cancels the instance"""
+    tenantFull: bool
+    """whether the instance is queued because its tenant has all its places"""
     values: NotRequired[list[InstanceValue]]
     """the event and the outputs; only on request"""
 
@@ -513,6 +540,8 @@ class ReceivedTask(TypedDict):
     """the outputs that this revision declares for the stage"""
     attempt: int
     """counts from 1; a postponed attempt keeps its number"""
+    round: int
+    """of the stage's loop, from 1; 1 outside any loop"""
     idempotencyKey: str
     """equal in all attempts of the task; pass it to other systems"""
     deadline: str

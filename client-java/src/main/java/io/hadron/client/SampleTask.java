@@ -24,7 +24,7 @@ public final class SampleTask implements StageTask {
     private record Inputs(
             Map<String, Message> singles, Map<String, List<Message>> lists, List<String> absent) {}
 
-    private record Attempt(int number, Instant deadline, boolean cancelling) {}
+    private record Attempt(int round, int number, Instant deadline, boolean cancelling) {}
 
     private record Origin(Cause cause, @Nullable String uncertainKey) {}
 
@@ -34,7 +34,7 @@ public final class SampleTask implements StageTask {
         this(
                 new SampleMessage(root, 0),
                 new Inputs(Map.of(), Map.of(), List.of()),
-                new Attempt(1, Instant.now().plus(TIMEOUT), false),
+                new Attempt(1, 1, Instant.now().plus(TIMEOUT), false),
                 null,
                 null,
                 List.of());
@@ -78,17 +78,23 @@ public final class SampleTask implements StageTask {
 
     /** Sets the number of the attempt. */
     public SampleTask attempt(int number) {
-        return in(new Attempt(number, attempt.deadline, attempt.cancelling));
+        return in(new Attempt(attempt.round, number, attempt.deadline, attempt.cancelling));
+    }
+
+    /** Sets the round of the stage's loop, from 1. */
+    public SampleTask round(int round) {
+        Checks.that(round >= 1, "round is below 1: " + round);
+        return in(new Attempt(round, attempt.number, attempt.deadline, attempt.cancelling));
     }
 
     /** Sets the end of the attempt's time, which {@link #extend} leaves as it is. */
     public SampleTask deadline(Instant end) {
-        return in(new Attempt(attempt.number, end, attempt.cancelling));
+        return in(new Attempt(attempt.round, attempt.number, end, attempt.cancelling));
     }
 
     /** Sets whether the instance is being cancelled with compensation. */
     public SampleTask cancelling(boolean cancelling) {
-        return in(new Attempt(attempt.number, attempt.deadline, cancelling));
+        return in(new Attempt(attempt.round, attempt.number, attempt.deadline, cancelling));
     }
 
     private SampleTask in(Attempt changed) {
@@ -155,8 +161,15 @@ public final class SampleTask implements StageTask {
     }
 
     @Override
+    public int round() {
+        return attempt.round;
+    }
+
+    @Override
     public String idempotencyKey() {
-        return "default/sample@1/0/0/sample" + (item == null ? "" : "/" + item.index);
+        return "default/sample@1/0/0/sample"
+                + (attempt.round > 1 ? "~" + attempt.round : "")
+                + (item == null ? "" : "/" + item.index);
     }
 
     @Override

@@ -63,10 +63,15 @@ public interface StageTask {
     /** Returns the number of this attempt, from 1. A postponed attempt keeps its number. */
     int attempt();
 
+    /** Returns the round of the stage's loop, from 1. It is 1 for a stage outside any loop. */
+    default int round() {
+        return 1;
+    }
+
     /**
      * Returns a text that is the same for all attempts at this stage of this instance, and differs
-     * for all others. Each item has its own, and a rerun has a new one. From feature level 14 on,
-     * the same event keeps its key after a restore or a promotion.
+     * for all others. Each item and each round has its own, and a rerun has a new one. From feature
+     * level 14 on, the same event keeps its key after a restore or a promotion.
      */
     String idempotencyKey();
 

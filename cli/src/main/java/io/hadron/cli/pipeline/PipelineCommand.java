@@ -6,8 +6,8 @@ import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.table.Table;
 import io.hadron.client.HadronClient;
-import io.hadron.client.admin.InstanceDetails;
 import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.InstanceOverview;
 import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.Figures;
@@ -109,8 +109,8 @@ public final class PipelineCommand {
             if (session.output().isTable()) {
                 // The text needs the node's clock and the pipeline's workers, which the JSON lacks.
                 PipelineAdmin admin = session.admin().pipelines();
-                InstanceDetails details = admin.details(name, id);
-                InstanceInfo info = details.info();
+                InstanceOverview overview = admin.overview(name, id);
+                InstanceInfo info = overview.details().info();
                 PipelineInfo figures = info.ended() == null ? admin.describe(name) : null;
                 // A caller who sees the key may consume the input, and so may read its metadata.
                 int partitions =
@@ -121,12 +121,13 @@ public final class PipelineCommand {
                                         .mapToInt(input -> input.partitions().size())
                                         .sum()
                                 : 0;
-                session.output().print(Timeline.text(name, details, figures, partitions));
+                session.output().print(Timeline.text(name, overview, figures, partitions));
                 if (values) {
                     session.output()
                             .print(
                                     ValuesText.of(
-                                            details, PipelineOperations.values(session, name, id)));
+                                            overview.details(),
+                                            PipelineOperations.values(session, name, id)));
                 }
             } else {
                 InstanceHistory instance = PipelineOperations.instance(session, name, id);

@@ -64,6 +64,14 @@ public final class PipelineText {
                                 .append(' ')
                                 .append(stage.name())
                                 .append(" --exec COMMAND\n"));
+        stages.stream()
+                .filter(stage -> stage.heldBack() > 0)
+                .forEach(stage ->
+                        out.append("Held back by the limit of ")
+                                .append(stage.name())
+                                .append(": ")
+                                .append(Figures.count(stage.heldBack()))
+                                .append('\n'));
         if (status.paused()) {
             out.append("Paused: hadron pipeline resume ").append(name).append('\n');
         }
@@ -99,7 +107,9 @@ public final class PipelineText {
 
     private static Column<StageFigures> ofTasks(String title, Function<StageFigures, String> cell) {
         return new Column<>(
-                title, row -> row.isWait() && !hasTasks(row) ? "-" : cell.apply(row), true);
+                title,
+                row -> (row.isWait() || row.call()) && !hasTasks(row) ? "-" : cell.apply(row),
+                true);
     }
 
     private static boolean waits(StageFigures stage) {

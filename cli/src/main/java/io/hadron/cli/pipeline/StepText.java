@@ -1,12 +1,18 @@
 package io.hadron.cli.pipeline;
 
 import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.InstanceOverview;
 import io.hadron.operations.Figures;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The words for the past steps of an instance. */
-record StepText(InstanceInfo info) {
+record StepText(InstanceInfo info, Set<String> calls) {
+    StepText(InstanceOverview overview) {
+        this(overview.details().info(), overview.calls().keySet());
+    }
+
     String of(InstanceInfo.Step step) {
         String took = Figures.age(step.took().toMillis());
         return switch (step.kind()) {
@@ -14,7 +20,7 @@ record StepText(InstanceInfo info) {
             case "FAILED" ->
                     isResolved(step)
                             ? "rejected: " + step.text()
-                            : (step.attempt() == 0
+                            : (step.attempt() == 0 || calls.contains(step.stage())
                                             ? "waited "
                                             : "attempt "
                                                     + step.attempt()
@@ -46,6 +52,10 @@ record StepText(InstanceInfo info) {
             case "RESOLVED" -> "resolved by " + step.who() + reason(step);
             case "REDRIVEN" -> "redriven by " + step.who() + ", with the same idempotency keys";
             case "RETRIED" -> "retried by " + step.who();
+            case "ROUND" -> "began round " + Figures.count(step.attempt());
+            case "IGNORED" ->
+                    (step.stage().isEmpty() ? "ignored " : "stays with its revision: ")
+                            + step.text();
             case "REVISED" -> "moved to revision " + step.text();
             case "CANCELLED" -> "cancelled by " + step.who();
             case "COMPENSATING" -> "cancelled with compensation by " + step.who();
@@ -86,6 +96,9 @@ record StepText(InstanceInfo info) {
         }
         if (isResolved(step)) {
             return "done" + outputs;
+        }
+        if (calls.contains(step.stage())) {
+            return "its child was done after " + took + outputs;
         }
         if (step.attempt() > 0) {
             return "done in "

@@ -3,6 +3,7 @@ package io.hadron.cli.pipeline;
 import io.hadron.cli.table.Table;
 import io.hadron.client.admin.InstanceDetails;
 import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.InstanceOverview;
 import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.Figures;
 import io.hadron.operations.pipeline.Stages;
@@ -25,7 +26,10 @@ public final class Timeline {
     private static final DateTimeFormatter LIMIT =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
 
+    private static final int SHOWN_CHILDREN = 10;
+
     private final String pipeline;
+    private final InstanceOverview overview;
     private final InstanceDetails details;
     private final InstanceInfo info;
     private final @Nullable PipelineInfo figures;
@@ -33,9 +37,10 @@ public final class Timeline {
     private final int width;
     private final StringBuilder out = new StringBuilder();
 
-    private Timeline(String pipeline, InstanceDetails details, @Nullable PipelineInfo figures) {
+    private Timeline(String pipeline, InstanceOverview overview, @Nullable PipelineInfo figures) {
         this.pipeline = pipeline;
-        this.details = details;
+        this.overview = overview;
+        this.details = overview.details();
         this.info = details.info();
         this.figures = figures;
         ZoneId zone = ZoneId.systemDefault();
@@ -60,24 +65,39 @@ public final class Timeline {
      *     unknown
      */
     public static String text(String pipeline, InstanceInfo info, @Nullable PipelineInfo figures) {
-        return text(pipeline, new InstanceDetails(info, Map.of(), null), figures, 0);
+        return text(
+                pipeline,
+                InstanceOverview.of(new InstanceDetails(info, Map.of(), null)),
+                figures,
+                0);
     }
 
     /**
      * @param partitions of the input; 0 = unknown
      */
-    static String text(
+    public static String text(
             String pipeline,
-            InstanceDetails details,
+            InstanceOverview overview,
             @Nullable PipelineInfo figures,
             int partitions) {
-        return new Timeline(pipeline, details, figures).write(partitions);
+        return new Timeline(pipeline, overview, figures).write(partitions);
     }
 
     private String write(int partitions) {
         boolean parked = !Stages.parked(info).isEmpty();
         out.append(Table.oneLine(head(parked))).append('\n');
-        line(info.started(), "", "started");
+        InstanceOverview.Link caller = overview.caller();
+        line(
+                info.started(),
+                "",
+                caller == null
+                        ? "started"
+                        : "called by "
+                                + caller.pipeline()
+                                + " "
+                                + caller.id()
+                                + " at "
+                                + label(caller.stage(), caller.index()));
         Map<String, Integer> attempts = new HashMap<>();
         List<InstanceInfo.Stage> untold = new ArrayList<>(info.stages());
         for (InstanceInfo.Step step : info.timeline()) {
@@ -94,13 +114,23 @@ public final class Timeline {
             line(
                     step.at(),
                     label(step),
-                    new StepText(info).of(step)
+                    new StepText(overview).of(step)
                             + (step.kind().equals("FAILED") && skipped > 0
                                     ? "   (" + skipped + " more before it)"
                                     : ""));
         }
         waits();
         untold.forEach(this::present);
+        overview.calls().values().forEach(this::children);
+        Instant deadline = overview.deadline();
+        if (deadline != null && info.ended() == null && !info.cancelling()) {
+            line(
+                    null,
+                    "",
+                    "will be cancelled at "
+                            + LIMIT.format(deadline.atZone(clock.getZone()))
+                            + ", by the pipeline's timeout");
+        }
         new InstanceAdvice(pipeline, details, figures, partitions)
                 .lines()
                 .forEach(advice -> out.append(advice).append('\n'));
@@ -120,7 +150,30 @@ public final class Timeline {
     }
 
     private static String label(InstanceInfo.Step step) {
-        return step.index() == null ? step.stage() : step.stage() + "[" + step.index() + "]";
+        return label(step.stage(), step.index());
+    }
+
+    private static String label(String stage, @Nullable Integer index) {
+        return index == null ? stage : stage + "[" + index + "]";
+    }
+
+    private void children(InstanceOverview.Call call) {
+        for (InstanceOverview.Link child :
+                call.children().stream().limit(SHOWN_CHILDREN).toList()) {
+            line(
+                    null,
+                    child.stage(),
+                    (child.index() == null ? "child: " : "child " + child.index() + ": ")
+                            + (child.id() == null
+                                    ? "the call is on its way to " + child.pipeline()
+                                    : "hadron pipeline show "
+                                            + child.pipeline()
+                                            + " "
+                                            + child.id()));
+        }
+        if (call.children().size() > SHOWN_CHILDREN) {
+            line(null, call.children().getFirst().stage(), "more children are listed with -o json");
+        }
     }
 
     private String head(boolean parked) {
@@ -143,12 +196,22 @@ public final class Timeline {
                 + "  "
                 + (parked ? "PARKED" : info.state())
                 + (Stages.at(info).isEmpty() ? "" : " at " + String.join(", ", Stages.at(info)))
+                + round()
                 + (info.cancelling() && info.ended() == null ? ", cancelling" : "")
                 + (about.isEmpty() ? "" : "  " + String.join(", ", about))
                 + "  revision "
                 + info.revision()
                 + (info.ended() == null ? "  open " : "  took ")
                 + Figures.age(Duration.between(info.started(), end).toMillis());
+    }
+
+    private String round() {
+        return Stages.at(info).stream()
+                .map(overview.rounds()::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(round -> ", round " + Figures.count(round))
+                .orElse("");
     }
 
     private void waits() {
@@ -166,7 +229,13 @@ public final class Timeline {
                                             ? "rests without a place in maxParallel until "
                                             : "its event is delayed until ")
                                     + info.delayedUntil());
-            case "QUEUED" -> line(null, "", "waits until fewer than maxParallel instances run");
+            case "QUEUED" ->
+                    line(
+                            null,
+                            "",
+                            overview.tenantFull()
+                                    ? "waits until its tenant runs fewer than tenants.maxParallel instances"
+                                    : "waits until fewer than maxParallel instances run");
             default -> {}
         }
     }
@@ -219,6 +288,10 @@ public final class Timeline {
     }
 
     private String waiting(InstanceInfo.Stage stage) {
+        InstanceOverview.Call call = overview.calls().get(stage.name());
+        if (call != null) {
+            return "waits for " + call.pipeline();
+        }
         String what =
                 stage.awaits().isEmpty()
                         ? "sleeps"
@@ -246,6 +319,9 @@ public final class Timeline {
         }
         if (figures != null && figures.paused()) {
             return "waits, because the pipeline is paused";
+        }
+        if (!stage.detail().isEmpty()) {
+            return stage.detail();
         }
         boolean none =
                 figures != null

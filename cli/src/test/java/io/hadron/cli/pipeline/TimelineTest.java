@@ -8,6 +8,7 @@ import io.hadron.client.admin.InstanceInfo.Items;
 import io.hadron.client.admin.InstanceInfo.Output;
 import io.hadron.client.admin.InstanceInfo.Stage;
 import io.hadron.client.admin.InstanceInfo.Step;
+import io.hadron.client.admin.InstanceOverview;
 import io.hadron.client.admin.PipelineInfo;
 import io.hadron.operations.pipeline.PipelineStatus;
 import java.time.Duration;
@@ -177,7 +178,8 @@ class TimelineTest {
         assertThat(
                         Timeline.text(
                                 "shop/p",
-                                new InstanceDetails(info, Map.of("pick", task), null),
+                                InstanceOverview.of(
+                                        new InstanceDetails(info, Map.of("pick", task), null)),
                                 FIGURES,
                                 1))
                 .contains(
@@ -228,7 +230,10 @@ class TimelineTest {
                         List.of(steps),
                         NOW);
         return Timeline.text(
-                        "shop/p", new InstanceDetails(info, Map.of(), null), FIGURES, partitions)
+                        "shop/p",
+                        InstanceOverview.of(new InstanceDetails(info, Map.of(), null)),
+                        FIGURES,
+                        partitions)
                 .replaceAll("(?m)^[0-9:. ]+", "")
                 .replaceAll(" +", " ");
     }

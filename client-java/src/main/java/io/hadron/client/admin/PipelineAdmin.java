@@ -24,6 +24,16 @@ public interface PipelineAdmin {
     /** Returns the figures of one pipeline. */
     PipelineInfo describe(String pipeline);
 
+    /** As {@link #describe}, with the figures of limits and calls. */
+    default PipelineOverview overview(String pipeline) {
+        return PipelineOverview.of(describe(pipeline));
+    }
+
+    /** As {@link #list}, with the figures of limits and calls. */
+    default List<PipelineOverview> overviews(String namespace) {
+        return list(namespace).stream().map(PipelineOverview::of).toList();
+    }
+
     /** Returns instances by partition and offset, without their timelines. */
     List<InstanceInfo> instances(String pipeline, InstanceFilter filter);
 
@@ -78,6 +88,11 @@ public interface PipelineAdmin {
     /** As {@link #instance}, with the idempotency keys and unknown outcomes of its stages. */
     default InstanceDetails details(String pipeline, String id) {
         throw unsupported();
+    }
+
+    /** As {@link #details}, with the rounds, the caller and the children of the instance. */
+    default InstanceOverview overview(String pipeline, String id) {
+        return InstanceOverview.of(details(pipeline, id));
     }
 
     /**

@@ -92,6 +92,7 @@ public record Finding(
         PARKED_STAGE,
         EVADED_UNIQUE,
         UNCLAIMED_EVENTS,
+        OLD_REVISION,
         BLOCKED_KEY,
         OFFSET_PAST_END,
         LAG_WITHOUT_MEMBERS,

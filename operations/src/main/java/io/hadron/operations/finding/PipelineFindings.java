@@ -66,7 +66,12 @@ final class PipelineFindings {
             }
             pipeline.stages().forEach(stage -> add(found, health, stage));
             health.uncertain().forEach((stage, count) -> found.add(unknown(name, stage, count)));
-            health.strays().forEach(strays -> found.add(stray(pipeline, strays)));
+            for (PipelineHealth.Strays strays : health.strays()) {
+                found.add(
+                        strays.kind().equals("OLD_REVISION")
+                                ? oldRevision(name, strays)
+                                : stray(pipeline, strays));
+            }
         }
         return found;
     }
@@ -145,6 +150,24 @@ final class PipelineFindings {
                 .with(FindingClue.ofStage(stage));
     }
 
+    /** The type of such a report is the reason. */
+    private static Finding oldRevision(String pipeline, PipelineHealth.Strays last) {
+        return Kind.OLD_REVISION
+                .at(
+                        "Pipeline/" + pipeline,
+                        "In "
+                                + counted(last.count(), "round")
+                                + ", an instance of "
+                                + pipeline
+                                + " could not move to the newest revision"
+                                + (last.key().isEmpty() ? "" : ". The last one is " + last.key())
+                                + (last.type().isEmpty() ? "." : ": " + last.type()))
+                .advise(
+                        "Change the document so that it fits the open instances, or let them end with their revision.",
+                        "hadron pipeline instances " + pipeline + " --open")
+                .withCount(last.count());
+    }
+
     private static Finding stray(PipelineInfo pipeline, PipelineHealth.Strays strays) {
         record Words(Kind kind, String what, String advice) {}
         Words words =
@@ -154,6 +177,16 @@ final class PipelineFindings {
                                     Kind.EVADED_UNIQUE,
                                     " that evaded unique: key in another partition",
                                     "Cancel the second instance, and give all producers one partitioner; librdkafka needs partitioner=murmur2_random.");
+                    case "LATE" ->
+                            new Words(
+                                    Kind.UNCLAIMED_EVENTS,
+                                    " that no round of a loop took",
+                                    "Send such an event again when its instance waits. To keep events for later rounds, set await.queue.");
+                    case "OVERFLOW" ->
+                            new Words(
+                                    Kind.UNCLAIMED_EVENTS,
+                                    " for a wait whose queue was full",
+                                    "Send such an event again when its instance has caught up.");
                     case "KEYLESS" ->
                             new Words(
                                     Kind.UNCLAIMED_EVENTS,
@@ -170,6 +203,7 @@ final class PipelineFindings {
                                     " of an awaited type that no instance took",
                                     "Check the key, and whether its instance had ended. For events that come before their trigger, set earlyEvents.");
                 };
+        boolean ofInstance = Set.of("LATE", "OVERFLOW").contains(strays.kind());
         return words.kind
                 .at(
                         "Pipeline/" + pipeline.name(),
@@ -180,13 +214,19 @@ final class PipelineFindings {
                                 + words.what
                                 + ". The last one came at "
                                 + strays.at().truncatedTo(ChronoUnit.SECONDS)
-                                + ifKnown(", with the key ", strays.key())
+                                + ifKnown(
+                                        ofInstance ? ", for the instance " : ", with the key ",
+                                        strays.key())
                                 + ifKnown(", of the type ", strays.type())
                                 + ifKnown(", from ", strays.producer())
                                 + ".")
                 .advise(words.advice, "hadron pipeline instances " + pipeline.name() + " --open")
                 .withCount(strays.count())
-                .with(FindingClue.ofEvent(pipeline.input(), strays.key(), strays.producer()));
+                .with(
+                        FindingClue.ofEvent(
+                                pipeline.input(),
+                                ofInstance ? "" : strays.key(),
+                                strays.producer()));
     }
 
     private static String ifKnown(String words, String value) {

@@ -2,6 +2,8 @@ package io.hadron.operations.pipeline;
 
 import io.hadron.client.admin.InstanceDetails;
 import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.InstanceOverview;
+import io.hadron.operations.Absent;
 import io.hadron.operations.OneOf;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempts the number of its attempts
  * @param at the start of the running attempt, the end of the back-off, or the time limit of a wait
  * @param worker of the last attempt; empty = none
- * @param detail why the stage is SKIPPED or STOPPED; otherwise empty
+ * @param detail why the stage is SKIPPED or STOPPED, or is held back; otherwise empty
  * @param items the number of items; null unless the stage has each, and has begun
  * @param itemsDone items that have succeeded
  * @param itemsGivenUp items that are parked, or left to an onFailure stage
@@ -27,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * @param awaits the event types of a WAITING stage; empty if it only sleeps
  * @param waitsFor stages and outputs that are not done
  * @param outputs of a stage that is done
+ * @param round the current round, if the stage lies in a loop
+ * @param calls the pipeline that the stage calls, with its namespace
+ * @param children the instances that it has called; of a long list, only the first open ones
  */
 public record InstanceStage(
         String name,
@@ -48,7 +53,10 @@ public record InstanceStage(
         List<String> inputs,
         List<String> awaits,
         List<String> waitsFor,
-        List<Output> outputs) {
+        List<Output> outputs,
+        @Absent @Nullable Integer round,
+        @Absent @Nullable String calls,
+        @Absent @Nullable List<CallLink> children) {
 
     /**
      * The place of an output.
@@ -79,7 +87,9 @@ public record InstanceStage(
         }
     }
 
-    static InstanceStage of(InstanceInfo.Stage stage, InstanceDetails.Task task) {
+    static InstanceStage of(InstanceInfo.Stage stage, InstanceOverview overview) {
+        InstanceDetails.Task task = overview.details().task(stage.name());
+        InstanceOverview.Call call = overview.calls().get(stage.name());
         InstanceInfo.Items items = stage.items();
         return new InstanceStage(
                 stage.name(),
@@ -97,6 +107,9 @@ public record InstanceStage(
                 task.inputs(),
                 stage.awaits(),
                 stage.waitsFor(),
-                stage.outputs().stream().map(Output::of).toList());
+                stage.outputs().stream().map(Output::of).toList(),
+                overview.rounds().get(stage.name()),
+                call == null ? null : call.pipeline(),
+                call == null ? null : call.children().stream().map(CallLink::of).toList());
     }
 }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param kind what happened. INTERRUPTED is an attempt that the broker has ended, and does not
  *     count
  * @param stage empty = the whole instance
- * @param attempt from 1; 0 for a wait; for RERUN, the number of the new run; for POSTPONED, the
- *     number of such answers so far
+ * @param attempt from 1; 0 for a wait; for RERUN and ROUND, the number of the new run or round; for
+ *     POSTPONED, the number of such answers so far
  * @param tookMs the duration of the attempt
  * @param who the worker, or the operator's client
  * @param text details, such as the reason of a failure
@@ -42,7 +42,9 @@ public record InstanceStep(
                     "REDRIVEN",
                     "POSTPONED",
                     "DROPPED",
-                    "LATE_RESULT"
+                    "LATE_RESULT",
+                    "ROUND",
+                    "IGNORED"
                 })
                 String kind,
         String stage,

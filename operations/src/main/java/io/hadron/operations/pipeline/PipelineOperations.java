@@ -6,7 +6,7 @@ import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.InstanceScope;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.client.admin.PipelineInfo;
+import io.hadron.client.admin.PipelineOverview;
 import io.hadron.operations.Call;
 import io.hadron.operations.DocumentViews;
 import io.hadron.operations.FailureKind;
@@ -21,15 +21,15 @@ public final class PipelineOperations {
 
     /** Lists the pipelines of a namespace; empty = all. */
     public static Report<List<PipelineStatus>> list(Call call, String namespace) {
-        return report(call.admin().pipelines().list(namespace));
+        return report(call.admin().pipelines().overviews(namespace));
     }
 
     public static Report<List<PipelineStatus>> listOne(Call call, String name) {
-        return report(List.of(call.admin().pipelines().describe(name)));
+        return report(List.of(call.admin().pipelines().overview(name)));
     }
 
-    private static Report<List<PipelineStatus>> report(List<PipelineInfo> all) {
-        boolean incomplete = all.stream().anyMatch(info -> !info.unanswered().isEmpty());
+    private static Report<List<PipelineStatus>> report(List<PipelineOverview> all) {
+        boolean incomplete = all.stream().anyMatch(each -> !each.info().unanswered().isEmpty());
         return Report.of(all.stream().map(PipelineStatus::of).toList())
                 .withNoteIf(
                         all.isEmpty(),
@@ -128,7 +128,7 @@ public final class PipelineOperations {
 
     /** Returns an instance with its stages and its timeline. */
     public static InstanceHistory instance(Call call, String name, String id) {
-        return InstanceHistory.of(name, call.admin().pipelines().details(name, id));
+        return InstanceHistory.of(name, call.admin().pipelines().overview(name, id));
     }
 
     /** Returns the event and the outputs of an instance, as far as the caller may consume them. */

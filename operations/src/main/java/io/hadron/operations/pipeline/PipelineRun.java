@@ -299,9 +299,13 @@ public final class PipelineRun {
                         .collect(Collectors.joining());
     }
 
-    /** The outputs have the form of a task's inputs. A record that cannot be shown is null. */
+    /**
+     * Adds the pipeline's {@code returns}, or else all outputs, in the form of a task's inputs. A
+     * record that cannot be shown is null.
+     */
     private void addOutputs(Map<String, @Nullable Object> outputs, InstanceInfo info) {
         Map<String, List<@Nullable RecordPreview>> lists = new HashMap<>();
+        List<String> returns = spec.texts(PipelineFields.RETURNS);
         for (InstanceInfo.Stage stage : info.stages()) {
             stage.outputs().stream()
                     .filter(output -> output.count() != null)
@@ -309,7 +313,8 @@ public final class PipelineRun {
         }
         Set<String> warnings = new LinkedHashSet<>();
         for (InstanceRecord value : admin().values(name, info.id())) {
-            if (value.name().equals(InstanceRecord.ROOT)) {
+            if (value.name().equals(InstanceRecord.ROOT)
+                    || (!returns.isEmpty() && !returns.contains(value.name()))) {
                 continue;
             }
             RecordPreview record = preview(value);
@@ -325,6 +330,9 @@ public final class PipelineRun {
                 list.add(record);
                 outputs.put(value.name(), list);
             }
+        }
+        if (!returns.isEmpty()) {
+            outputs.keySet().retainAll(returns);
         }
         warnings.forEach(warning -> call.say("warning: " + warning));
     }

@@ -1,6 +1,7 @@
 package io.hadron.operations.pipeline;
 
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.client.admin.PipelineOverview;
 import java.util.List;
 
 /**
@@ -64,6 +65,11 @@ public record PipelineStatus(
     public record Unanswered(int partition, String reason) {}
 
     public static PipelineStatus of(PipelineInfo info) {
+        return of(PipelineOverview.of(info));
+    }
+
+    public static PipelineStatus of(PipelineOverview overview) {
+        PipelineInfo info = overview.info();
         PipelineInfo.Instances instances = info.instances();
         int slash = info.name().indexOf('/');
         return new PipelineStatus(
@@ -87,7 +93,7 @@ public record PipelineStatus(
                 instances.compensated(),
                 instances.duplicates(),
                 instances.unclaimed(),
-                info.stages().stream().map(StageFigures::of).toList(),
+                info.stages().stream().map(stage -> StageFigures.of(stage, overview)).toList(),
                 info.problems(),
                 info.unanswered().entrySet().stream()
                         .map(each -> new Unanswered(each.getKey(), each.getValue()))

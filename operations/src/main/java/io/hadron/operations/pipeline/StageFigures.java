@@ -2,6 +2,7 @@ package io.hadron.operations.pipeline;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.client.admin.PipelineOverview;
 import java.util.List;
 
 /**
@@ -18,6 +19,8 @@ import java.util.List;
  * @param isWait whether the stage has await, and so takes no worker
  * @param awaiting waits that have begun; no part of waiting
  * @param skipped ended instances that have skipped the stage
+ * @param heldBack a part of waiting: due tasks that have a worker, but wait for the stage's limit
+ * @param call whether the stage calls a pipeline; awaiting then counts its open children
  * @param workers the names of its workers
  */
 public record StageFigures(
@@ -32,9 +35,11 @@ public record StageFigures(
         @JsonProperty("wait") boolean isWait,
         long awaiting,
         long skipped,
+        long heldBack,
+        boolean call,
         List<String> workers) {
 
-    static StageFigures of(PipelineInfo.Stage stage) {
+    static StageFigures of(PipelineInfo.Stage stage, PipelineOverview overview) {
         return new StageFigures(
                 stage.name(),
                 stage.waiting(),
@@ -47,6 +52,8 @@ public record StageFigures(
                 stage.isWait(),
                 stage.awaiting(),
                 stage.skipped(),
+                overview.heldBack().getOrDefault(stage.name(), 0L),
+                overview.calls().contains(stage.name()),
                 stage.workers());
     }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision of the pipeline's document that the instance runs
  * @param declaredOutputs the outputs that this revision declares for the stage
  * @param attempt counts from 1; a postponed attempt keeps its number
+ * @param round of the stage's loop, from 1; 1 outside any loop
  * @param idempotencyKey equal in all attempts of the task; pass it to other systems
  * @param root the event that has started the instance
  * @param inputs by name
@@ -31,6 +32,7 @@ public record TaskLine(
         long revision,
         List<Output> declaredOutputs,
         int attempt,
+        int round,
         String idempotencyKey,
         @JsonUnwrapped Standing standing,
         RecordRow root,
@@ -78,6 +80,7 @@ public record TaskLine(
                 revision,
                 declaredOutputs,
                 attempt,
+                round,
                 idempotencyKey,
                 new Standing(deadline, standing.cancelling),
                 root,

@@ -103,6 +103,7 @@ public final class TaskLines {
                                         output.name(), output.optional(), output.many()))
                         .toList(),
                 task.attempt(),
+                task.round(),
                 task.idempotencyKey(),
                 standing(task),
                 record(task.root()),

@@ -73,7 +73,7 @@ public final class ObjectOperations {
             case "Group" -> new ObjectStatus.OfGroup(GroupDetails.of(call.admin().group(name)));
             case "Pipeline" ->
                     new ObjectStatus.OfPipeline(
-                            PipelineStatus.of(call.admin().pipelines().describe(name)));
+                            PipelineStatus.of(call.admin().pipelines().overview(name)));
             case "Schedule" -> ZonedScheduleStatus.of(info, spec);
             case "Connector" ->
                     new ObjectStatus.OfConnector(

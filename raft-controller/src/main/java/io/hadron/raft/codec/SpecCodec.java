@@ -18,6 +18,7 @@ import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Postponement;
 import io.hadron.core.model.Retention;
+import io.hadron.core.model.StartLimit;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.StreamType;
@@ -182,6 +183,12 @@ final class SpecCodec {
                                     case WAIT -> CrcOpenTransactions.CRC_OPEN_WAIT;
                                 });
         out.addAllTypes(spec.types());
+        StartLimit limit = spec.limit();
+        if (limit != null) {
+            out.setLimitRate(limit.rate())
+                    .setLimitPerMs(limit.per().toMillis())
+                    .setLimitInFlight(limit.inFlight());
+        }
         if (spec.hasOwnLaterWithin()) {
             out.setLaterWithinMs(spec.laterWithin().toMillis());
         }
@@ -240,7 +247,13 @@ final class SpecCodec {
                 spec.getTypesList(),
                 spec.hasLaterWithinMs()
                         ? Duration.ofMillis(spec.getLaterWithinMs())
-                        : Postponement.DEFAULT_WITHIN);
+                        : Postponement.DEFAULT_WITHIN,
+                spec.getLimitPerMs() == 0
+                        ? null
+                        : new StartLimit(
+                                spec.getLimitRate(),
+                                Duration.ofMillis(spec.getLimitPerMs()),
+                                spec.getLimitInFlight()));
     }
 
     private static OnFailure onFailure(CrcGroupSpec spec) {

@@ -69,6 +69,11 @@ abstract class DescribedTask implements StageTask {
     }
 
     @Override
+    public int round() {
+        return Math.max(1, head.getLoopRound());
+    }
+
+    @Override
     public String idempotencyKey() {
         return keyOf(head.getKey(), head.getRun(), stage(), index());
     }

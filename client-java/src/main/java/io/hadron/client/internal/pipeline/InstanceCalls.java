@@ -2,8 +2,8 @@ package io.hadron.client.internal.pipeline;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.StageOutcome;
-import io.hadron.client.admin.InstanceDetails;
 import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.InstanceOverview;
 import io.hadron.client.admin.InstanceRecord;
 import io.hadron.client.internal.cluster.Lane;
 import io.hadron.client.internal.net.Connection;
@@ -46,8 +46,8 @@ record InstanceCalls(Lane lane, PipelineLeaders leaders, PipelineHead pipeline, 
         return answer;
     }
 
-    InstanceDetails details() {
-        return PipelinesFromWire.details(name.partition(), require(InstancesRequest.newBuilder()));
+    InstanceOverview overview() {
+        return PipelinesFromWire.overview(name.partition(), require(InstancesRequest.newBuilder()));
     }
 
     List<InstanceRecord> values() {
@@ -106,7 +106,7 @@ record InstanceCalls(Lane lane, PipelineLeaders leaders, PipelineHead pipeline, 
         order(
                 PipelineOrderRequest.newBuilder()
                         .setOrder(PipelineOrder.ORDER_REDRIVE)
-                        .setRun(name.run() > 0 ? name.run() : details().info().run()));
+                        .setRun(name.run() > 0 ? name.run() : overview().details().info().run()));
     }
 
     /**

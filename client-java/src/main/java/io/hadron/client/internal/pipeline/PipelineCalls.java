@@ -8,11 +8,13 @@ import io.hadron.client.admin.FoundInstances;
 import io.hadron.client.admin.InstanceDetails;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.InstanceOverview;
 import io.hadron.client.admin.InstanceRecord;
 import io.hadron.client.admin.InstanceScope;
 import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.PipelineHealth;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.client.admin.PipelineOverview;
 import io.hadron.client.admin.Retried;
 import io.hadron.client.internal.cluster.Calls;
 import io.hadron.client.internal.cluster.Lane;
@@ -96,7 +98,8 @@ public final class PipelineCalls implements PipelineAdmin {
             if (change.object().kind().equals("Pipeline") && !change.action().equals("delete")) {
                 String name = change.object().namespace() + "/" + change.object().name();
                 try {
-                    Set<Integer> late = describe(head(name), APPLY_PATIENCE).unanswered().keySet();
+                    Set<Integer> late =
+                            overview(head(name), APPLY_PATIENCE).info().unanswered().keySet();
                     if (!late.isEmpty()) {
                         lane.notices()
                                 .tell(
@@ -127,11 +130,16 @@ public final class PipelineCalls implements PipelineAdmin {
 
     @Override
     public List<PipelineHealth> health(String namespace) {
+        return overviews(namespace).stream().map(PipelineOverview::health).toList();
+    }
+
+    @Override
+    public List<PipelineOverview> overviews(String namespace) {
         PipelineFindRequest request =
                 PipelineFindRequest.newBuilder().setNamespace(namespace).build();
         return leaders.await(() -> findAll(request)).stream()
                 .sorted(Comparator.comparing(PipelineHead::getName))
-                .map(pipeline -> health(pipeline, PATIENCE))
+                .map(pipeline -> overview(pipeline, PATIENCE))
                 .toList();
     }
 
@@ -143,14 +151,15 @@ public final class PipelineCalls implements PipelineAdmin {
 
     @Override
     public PipelineInfo describe(String pipeline) {
-        return describe(head(pipeline), PATIENCE);
+        return overview(pipeline).info();
     }
 
-    private PipelineInfo describe(PipelineHead pipeline, Duration patience) {
-        return health(pipeline, patience).info();
+    @Override
+    public PipelineOverview overview(String pipeline) {
+        return overview(head(pipeline), PATIENCE);
     }
 
-    private PipelineHealth health(PipelineHead pipeline, Duration patience) {
+    private PipelineOverview overview(PipelineHead pipeline, Duration patience) {
         List<PipelineFigures> parts = new ArrayList<>();
         Map<Integer, String> unanswered = new TreeMap<>();
         leaders.eachPartition(
@@ -163,7 +172,7 @@ public final class PipelineCalls implements PipelineAdmin {
                                                 : unanswered.put(
                                                         partition,
                                                         Calls.errorOf(failure).fault().message())));
-        return PipelinesFromWire.health(pipeline, parts, unanswered);
+        return PipelinesFromWire.overview(pipeline, parts, unanswered);
     }
 
     @Override
@@ -266,7 +275,12 @@ public final class PipelineCalls implements PipelineAdmin {
 
     @Override
     public InstanceDetails details(String pipeline, String id) {
-        return one(head(pipeline), id).details();
+        return overview(pipeline, id).details();
+    }
+
+    @Override
+    public InstanceOverview overview(String pipeline, String id) {
+        return one(head(pipeline), id).overview();
     }
 
     @Override
@@ -367,7 +381,7 @@ public final class PipelineCalls implements PipelineAdmin {
 
     private String rerun(PipelineOrder order, String name, String id, String fromStage) {
         PipelineHead pipeline = head(name);
-        InstanceInfo before = one(pipeline, id).details().info();
+        InstanceInfo before = one(pipeline, id).overview().details().info();
         order(pipeline, id, request(order).setStage(fromStage).setRun(before.run()));
         return before.id() + "#" + (before.run() + 1);
     }
@@ -425,7 +439,7 @@ public final class PipelineCalls implements PipelineAdmin {
         String stage = request.getStage();
         if (!stage.isEmpty()
                 && !pipeline.getStagesList().contains(stage)
-                && describe(pipeline, PATIENCE).stages().stream()
+                && overview(pipeline, PATIENCE).info().stages().stream()
                         .noneMatch(known -> known.name().equals(stage))) {
             throw Failures.of(
                     ErrorCode.UNKNOWN_STAGE,

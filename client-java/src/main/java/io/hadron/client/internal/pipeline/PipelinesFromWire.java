@@ -2,8 +2,11 @@ package io.hadron.client.internal.pipeline;
 
 import io.hadron.client.admin.InstanceDetails;
 import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.InstanceOverview;
 import io.hadron.client.admin.PipelineHealth;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.client.admin.PipelineOverview;
+import io.hadron.proto.wire.InstanceLink;
 import io.hadron.proto.wire.InstanceNote;
 import io.hadron.proto.wire.InstanceRow;
 import io.hadron.proto.wire.InstanceStage;
@@ -21,7 +24,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,24 +35,45 @@ import org.jspecify.annotations.Nullable;
 final class PipelinesFromWire {
     private PipelinesFromWire() {}
 
-    static PipelineHealth health(
+    static PipelineOverview overview(
             PipelineHead head, List<PipelineFigures> parts, Map<Integer, String> unanswered) {
         Map<String, Long> uncertain = new TreeMap<>();
+        Map<String, Long> heldBack = new TreeMap<>();
+        Set<String> calls = new TreeSet<>();
         Map<String, List<Stray>> strays = new TreeMap<>();
         for (PipelineFigures part : parts) {
-            part.getStagesList().stream()
-                    .filter(stage -> stage.getUncertain() > 0)
-                    .forEach(stage ->
-                            uncertain.merge(stage.getName(), stage.getUncertain(), Long::sum));
+            for (StageFigures stage : part.getStagesList()) {
+                if (stage.getUncertain() > 0) {
+                    uncertain.merge(stage.getName(), stage.getUncertain(), Long::sum);
+                }
+                if (stage.getHeldBack() > 0) {
+                    heldBack.merge(stage.getName(), stage.getHeldBack(), Long::sum);
+                }
+                if (stage.getCall()) {
+                    calls.add(stage.getName());
+                }
+            }
+
             part.getStraysList()
                     .forEach(stray ->
                             strays.computeIfAbsent(stray.getKind(), kind -> new ArrayList<>())
-                                    .add(stray));
+                                    .add(withInstance(stray, part.getPartition())));
         }
-        return new PipelineHealth(
-                pipeline(head, parts, unanswered),
-                Collections.unmodifiableMap(uncertain),
-                strays.values().stream().map(PipelinesFromWire::strays).toList());
+        return new PipelineOverview(
+                new PipelineHealth(
+                        pipeline(head, parts, unanswered),
+                        Collections.unmodifiableMap(uncertain),
+                        strays.values().stream().map(PipelinesFromWire::strays).toList()),
+                Collections.unmodifiableMap(heldBack),
+                Collections.unmodifiableSet(calls));
+    }
+
+    /** Some kinds have the offset of an instance in place of a key. */
+    private static Stray withInstance(Stray stray, int partition) {
+        return !stray.getKey().isEmpty()
+                        && List.of("LATE", "OVERFLOW", "OLD_REVISION").contains(stray.getKind())
+                ? stray.toBuilder().setKey(partition + "/" + stray.getKey()).build()
+                : stray;
     }
 
     private static PipelineHealth.Strays strays(List<Stray> parts) {
@@ -146,7 +172,43 @@ final class PipelinesFromWire {
                 .toList();
     }
 
-    static InstanceDetails details(int partition, InstancesResponse answer) {
+    static InstanceOverview overview(int partition, InstancesResponse answer) {
+        InstanceRow row = answer.getInstances(0);
+        Map<String, Integer> rounds = new LinkedHashMap<>();
+        Map<String, InstanceOverview.Call> calls = new LinkedHashMap<>();
+        for (InstanceStage stage : row.getStagesList()) {
+            if (stage.getRound() > 0) {
+                rounds.put(stage.getName(), stage.getRound());
+            }
+            if (!stage.getCalls().isEmpty()) {
+                calls.put(
+                        stage.getName(),
+                        new InstanceOverview.Call(
+                                stage.getCalls(),
+                                stage.getChildrenList().stream()
+                                        .map(PipelinesFromWire::link)
+                                        .toList()));
+            }
+        }
+        return new InstanceOverview(
+                details(partition, answer),
+                Collections.unmodifiableMap(rounds),
+                row.hasCaller() ? link(row.getCaller()) : null,
+                Collections.unmodifiableMap(calls),
+                time(row.getDeadlineMs()),
+                row.getTenantFull());
+    }
+
+    private static InstanceOverview.Link link(InstanceLink link) {
+        return new InstanceOverview.Link(
+                link.getPipeline(),
+                link.hasOffset() ? link.getPartition() + "/" + link.getOffset() : null,
+                link.getStage(),
+                link.hasIndex() ? link.getIndex() : null,
+                link.getState());
+    }
+
+    private static InstanceDetails details(int partition, InstancesResponse answer) {
         InstanceRow row = answer.getInstances(0);
         Map<String, InstanceDetails.Task> tasks = new LinkedHashMap<>();
         for (InstanceStage stage : row.getStagesList()) {

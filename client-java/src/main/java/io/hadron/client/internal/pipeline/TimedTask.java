@@ -130,6 +130,11 @@ final class TimedTask implements StageTask {
     }
 
     @Override
+    public int round() {
+        return task.round();
+    }
+
+    @Override
     public String idempotencyKey() {
         return task.idempotencyKey();
     }

@@ -128,7 +128,8 @@ public record GroupConfigs(Map<String, String> stored) {
                 spec.onFailure(),
                 spec.mirror(),
                 spec.types(),
-                spec.laterWithin());
+                spec.laterWithin(),
+                spec.limit());
     }
 
     /** Refuses values that no native group can have, with an {@code ApiException}. */
