@@ -35,7 +35,12 @@ class GuidesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"pipelines, GuidesTest", "topics, GuidesTest", "workflows, WorkflowsGuideTest"})
+    @CsvSource({
+        "pipelines, GuidesTest",
+        "topics, GuidesTest",
+        "workflows, WorkflowsGuideTest",
+        "recipes, RecipesGuideTest"
+    })
     void everyExampleIsInATest(String guide, String test) throws IOException {
         String source =
                 Files.readString(Path.of("src/test/java/io/hadron/testkit", test + ".java"))
