@@ -3,7 +3,16 @@ package io.hadron.core.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.core.model.EndRules;
+import io.hadron.core.model.Labels;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectMeta;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.pipeline.copy.CopyPage;
+import io.hadron.core.pipeline.copy.CopyPageQueue;
 import io.hadron.core.pipeline.copy.StateImport;
 import io.hadron.core.pipeline.decide.AssignedTask;
 import io.hadron.core.pipeline.decide.PipelineInput;
@@ -13,6 +22,7 @@ import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.model.PipelineRules;
+import io.hadron.core.pipeline.state.NoticeQueue.InstanceNotice;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -205,6 +215,75 @@ class StateCopyTest {
         assertThat(pages.take(page, _ -> true)).isNull();
         standby.merge(1);
         assertThat(pages.take(page, _ -> true)).contains("out of order");
+    }
+
+    /** Ends an instance whose event nobody sends. */
+    private FlowRig withPendingEndEvent() {
+        FlowRig rig = new FlowRig("ship");
+        PipelineSpec spec =
+                rig.view()
+                        .graph()
+                        .spec()
+                        .with(
+                                new EndRules(
+                                        List.of(),
+                                        new EndRules.Events(new ObjectName("out"), List.of()),
+                                        null,
+                                        null),
+                                null,
+                                false);
+        raise(rig);
+        rig.step(
+                new PipelineInput.Define(
+                        new PipelineInfo(
+                                new ObjectMeta(Rig.ID, 9, Labels.NONE, null, 0, 0),
+                                QualifiedName.parse("n/p"),
+                                new ObjectId(2),
+                                spec),
+                        null,
+                        0));
+        rig.trigger(1);
+        rig.run("ship");
+        return rig;
+    }
+
+    private static void raise(FlowRig rig) {
+        rig.step(new PipelineInput.RaiseRules(PipelineRules.HANDLERS));
+    }
+
+    @Test
+    void aPendingEndEventIsCopiedOnceWithItsId() {
+        FlowRig ended = withPendingEndEvent();
+        Standby copy = new Standby(ended);
+        raise(copy.rig);
+        copy.round();
+        ended.trigger(2);
+        copy.round();
+        copy.promote();
+
+        InstanceNotice pending = ended.view().pipeline.notices.all().iterator().next();
+        assertThat(copy.rig.view().pipeline.notices.all())
+                .singleElement()
+                .satisfies(notice -> {
+                    assertThat(notice.work()).isEqualTo(pending.work());
+                    assertThat(notice.body()).isEqualTo(pending.body());
+                    assertThat(notice.blobs()).map(copy.rig::read).containsExactly("root");
+                });
+    }
+
+    /** Released versions refuse a page whose first byte is not 1. */
+    @Test
+    void aPageWithStateOfLevel19IsRefusedBelowThatLevel() {
+        FlowRig ended = withPendingEndEvent();
+        ended.seal();
+        CopyPageQueue.Draft draft = ended.machine.startExport(Rig.ID).read(CopyPage.BODY_BYTES);
+        ByteBuffer page =
+                draft.encode(
+                        draft.blobs().stream().map(blob -> Rig.bytes(ended.read(blob))).toList());
+
+        assertThat(page.get(0)).isEqualTo((byte) 19);
+        assertThat(standby.rig.machine.startImport(Rig.ID).take(CopyPage.decode(page), _ -> true))
+                .contains("needs feature level 19");
     }
 
     @Test

@@ -36,6 +36,9 @@ public final class CopyPageQueue {
 
     private final Deque<Part> parts = new ArrayDeque<>();
 
+    /** See {@link CopyPage#needsHandlerRules}. Set before such an item is added. */
+    boolean needsHandlerRules;
+
     /** A page whose payloads the driver has yet to read. */
     public static final class Draft {
         private final List<Part> parts = new ArrayList<>();
@@ -44,6 +47,7 @@ public final class CopyPageQueue {
         private int largeBytes;
         private int size;
         private boolean more = true;
+        private boolean needsHandlerRules;
 
         public List<PayloadRef> blobs() {
             return blobs;
@@ -65,7 +69,13 @@ public final class CopyPageQueue {
             }
             return size == 0
                     ? body
-                    : new CopyPage(end.inputEnd, end.heapBytes, largeBytes, body.flip()).encode();
+                    : new CopyPage(
+                                    end.inputEnd,
+                                    end.heapBytes,
+                                    largeBytes,
+                                    needsHandlerRules,
+                                    body.flip())
+                            .encode();
         }
     }
 
@@ -135,10 +145,12 @@ public final class CopyPageQueue {
                 case RoundEnd end -> {
                     page.end = end;
                     page.more = !parts.isEmpty();
+                    page.needsHandlerRules = needsHandlerRules;
                     return page;
                 }
             }
         }
+        page.needsHandlerRules = needsHandlerRules;
         return page;
     }
 

@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline.copy;
 
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.CopyItem;
 import io.hadron.core.pipeline.state.CopyHeaderCodec;
 import io.hadron.core.pipeline.state.InstanceRows;
@@ -8,6 +9,7 @@ import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.PipelineState;
 import io.hadron.core.pipeline.state.PortableRow;
+import io.hadron.core.pipeline.state.RevisionGraph;
 import io.hadron.core.pipeline.state.UnsentInstances;
 import io.hadron.core.pipeline.state.input.TriggerIds;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -104,9 +106,11 @@ public final class StateExport {
             return true;
         }
         if (sentGraphs.add(instance.graph().copyKey())) {
+            pages.needsHandlerRules |= needsHandlerRules(instance.graph());
             pages.add(CopyItem.Kind.GRAPH, 0, CopyItem.encode(instance.graph()::write));
         }
         PortableRow row = PortableRow.of(instance);
+        pages.needsHandlerRules |= row.needsHandlerRules();
         boolean known = next.getValue();
         pages.add(
                 known ? CopyItem.Kind.UPDATE : CopyItem.Kind.INSTANCE,
@@ -156,7 +160,15 @@ public final class StateExport {
         return differs;
     }
 
+    private static boolean needsHandlerRules(RevisionGraph graph) {
+        return graph.spec().needsLoops()
+                || graph.spec().stages().stream().anyMatch(StageSpec::hasOwnWithin);
+    }
+
     private void queueEnd(List<PortableRow> outputs) {
+        pages.needsHandlerRules |=
+                pipeline.graphs().values().stream().anyMatch(StateExport::needsHandlerRules)
+                        || outputs.stream().anyMatch(PortableRow::needsHandlerRules);
         for (PortableRow output : outputs) {
             pages.add(CopyItem.Kind.OUTPUT, 0, output.bytes());
             output.blobs().forEach(pages::add);

@@ -119,6 +119,7 @@ public final class StateImport {
     }
 
     private @Nullable CopyItem readChecked(Unfinished remainder) {
+        requireLevel(remainder.page.needsHandlerRules());
         CopyItem next = remainder.body.hasRemaining() ? read(remainder.body, remainder.page) : null;
         if (next != null) {
             require(

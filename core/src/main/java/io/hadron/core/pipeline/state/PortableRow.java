@@ -31,6 +31,8 @@ public final class PortableRow {
 
     final List<PayloadRef> blobs = new ArrayList<>(1);
 
+    private boolean needsHandlerRules;
+
     /** An output, with the place to which it goes. */
     public record Addressed(QualifiedName stream, int partition, PendingOutput output) {}
 
@@ -39,7 +41,9 @@ public final class PortableRow {
         bytes.duplicate().get(this.bytes);
     }
 
-    private PortableRow(BiConsumer<ByteWriter, Consumer<PayloadRef>> writer) {
+    private PortableRow(
+            boolean needsHandlerRules, BiConsumer<ByteWriter, Consumer<PayloadRef>> writer) {
+        this.needsHandlerRules = needsHandlerRules;
         ByteWriter out = new ByteWriter();
         writer.accept(
                 out,
@@ -58,6 +62,11 @@ public final class PortableRow {
         return ByteBuffer.wrap(bytes);
     }
 
+    /** Tells whether the row needs feature level 19. False for a row that was made from bytes. */
+    public boolean needsHandlerRules() {
+        return needsHandlerRules;
+    }
+
     boolean isGone() {
         return bytes.length == 0;
     }
@@ -67,19 +76,22 @@ public final class PortableRow {
     }
 
     public static PortableRow of(PipelineInstance instance) {
-        return new PortableRow((out, blobs) -> {
-            out.writeSigned(instance.graph.copyKey());
-            out.writeSigned(instance.keyHash);
-            blobs.accept(instance.root);
-            InstanceRowCodec.writeHeader(out, instance);
-            PipelineInstance unpacked = PackedInstance.readable(instance);
-            WorkflowCodec.Writer writer =
-                    new WorkflowCodec.Writer(out, out::writeText, blobs, true);
-            if (unpacked.flow != null) {
-                writer.flow(unpacked.flow);
-            }
-            writer.progress(unpacked);
-        });
+        PipelineInstance unpacked = PackedInstance.readable(instance);
+        return new PortableRow(
+                unpacked.needsHandlerRules(),
+                (out, blobs) -> {
+                    out.writeSigned(instance.graph.copyKey());
+                    out.writeSigned(instance.keyHash);
+                    blobs.accept(instance.root);
+                    InstanceRowCodec.writeHeader(out, instance);
+
+                    WorkflowCodec.Writer writer =
+                            new WorkflowCodec.Writer(out, out::writeText, blobs, true);
+                    if (unpacked.flow != null) {
+                        writer.flow(unpacked.flow);
+                    }
+                    writer.progress(unpacked);
+                });
     }
 
     public PipelineInstance instance(long offset, Map<Long, RevisionGraph> graphs) {
@@ -101,36 +113,40 @@ public final class PortableRow {
     }
 
     static PortableRow of(OutputLane lane, PendingOutput output) {
-        return new PortableRow((out, blobs) -> {
-            out.writeText(lane.stream.toString());
-            out.writeNumber(lane.target.partition());
-            blobs.accept(output.blob());
-            PipelineEntry.Ref ref = output.ref();
-            PipelineLogCodec.numbers(
-                    out,
-                    ref.offset(),
-                    ref.stage(),
-                    ref.item() + 1L,
-                    output.run(),
-                    output.index() + 1L,
-                    output.hops());
-            PendingOutput.Letter letter = output.letter();
-            out.writeFlag(letter != null);
-            if (letter != null) {
-                out.writeText(letter.stage());
-                out.writeNumber(letter.attempts());
-                out.writeText(letter.reason());
-            }
-            EventIdentity.writeWork(out, output.work());
-        });
+        return new PortableRow(
+                output.run() == PendingOutput.NOTICE,
+                (out, blobs) -> {
+                    out.writeText(lane.stream.toString());
+                    out.writeNumber(lane.target.partition());
+                    blobs.accept(output.blob());
+                    PipelineEntry.Ref ref = output.ref();
+                    PipelineLogCodec.numbers(
+                            out,
+                            ref.offset(),
+                            ref.stage(),
+                            ref.item() + 1L,
+                            output.run(),
+                            output.index() + 1L,
+                            output.hops());
+                    PendingOutput.Letter letter = output.letter();
+                    out.writeFlag(letter != null);
+                    if (letter != null) {
+                        out.writeText(letter.stage());
+                        out.writeNumber(letter.attempts());
+                        out.writeText(letter.reason());
+                    }
+                    EventIdentity.writeWork(out, output.work());
+                });
     }
 
     /** A notice has an empty text where an output has its stream. */
     private static PortableRow of(InstanceNotice notice) {
-        return new PortableRow((out, blobs) -> {
-            out.writeText("");
-            notice.write(out, blobs);
-        });
+        return new PortableRow(
+                true,
+                (out, blobs) -> {
+                    out.writeText("");
+                    notice.write(out, blobs);
+                });
     }
 
     public boolean isNotice() {
