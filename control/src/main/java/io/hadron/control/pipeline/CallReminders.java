@@ -8,8 +8,12 @@ import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.pipeline.decide.CallInput;
+import io.hadron.core.pipeline.model.CallAddress;
+import io.hadron.core.pipeline.model.NoticeBody;
 import io.hadron.core.pipeline.view.PipelineView;
 import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,14 +28,24 @@ final class CallReminders {
     private static final long LAST_LOOK_MS = 600_000;
     private static final int INSTANCES_PER_TURN = 256;
 
+    /**
+     * No instance has this offset, so an answer to it can stand for all calls. Part of the stored
+     * format.
+     */
+    private static final long ALL_CALLS = Long.MAX_VALUE - 1;
+
     private final ObjectId id;
     private final PipelineWriter writer;
     private long lookedMs = Long.MIN_VALUE / 2;
     private long pauseMs = FIRST_LOOK_MS;
     private @Nullable Walk walk;
 
-    /** The instances below {@code next} have reminded their children. */
-    private record Walk(String callee, long mark, long next, long end) {}
+    /**
+     * The instances below {@code next} have reminded their children.
+     *
+     * @param known the logged mark when the walk began
+     */
+    private record Walk(String callee, long known, long mark, long next, long end) {}
 
     CallReminders(ObjectId id, PipelineWriter writer) {
         this.id = id;
@@ -44,6 +58,10 @@ final class CallReminders {
             return Long.MAX_VALUE;
         }
         long nowMs = writer.nowMs();
+        SortedSet<String> callees = view.pipeline.calls.callees();
+        if (callees.stream().anyMatch(callee -> isUrgent(view.pipeline.calls.mark(callee)))) {
+            look(view);
+        }
         if (walk == null && nowMs >= lookedMs + FIRST_LOOK_MS) {
             pauseMs =
                     nowMs >= lookedMs + pauseMs
@@ -58,9 +76,52 @@ final class CallReminders {
                 && !writer.view.awaitsOutputs(id)) {
             remind(walk, view);
         }
-        return view.counts().open() == 0 || view.pipeline.calls.callees().isEmpty()
+        return view.counts().open() == 0 || callees.isEmpty()
                 ? Long.MAX_VALUE
                 : Math.max(nowMs + 1, lookedMs + pauseMs) + (walk == null ? 0 : FIRST_LOOK_MS);
+    }
+
+    /** Without a mark a loss would go unnoticed. An even mark says that there was one. */
+    private boolean isUrgent(@Nullable Long mark) {
+        return mark == null || (mark % 2 == 0 && walk == null);
+    }
+
+    /**
+     * Tells all callers that records of the input were deleted unread, since any of them may have
+     * been a call.
+     */
+    void announceLoss(PipelineView view) {
+        MetadataView metadata = writer.metadata();
+        QualifiedName own = QualifiedName.parse(view.name());
+        for (SchemaObject.PipelineInfo caller : metadata.pipelines()) {
+            SchemaObject.StreamInfo input = metadata.stream(caller.streamId());
+            if (input != null
+                    && writer.view.sparesHealthyWork()
+                    && caller.name().namespace().equals(own.namespace())
+                    && caller.spec().callees().contains(own.name())) {
+                for (int partition = 0; partition < input.spec().partitions(); partition++) {
+                    var all =
+                            new CallAddress(
+                                    caller.name().name().value(), partition, ALL_CALLS, "", -1, 0);
+                    // The state answers the cancellation of an unknown child.
+                    writer.step(new CallInput.Cancel(id, all, true, true));
+                    writer.limit();
+                }
+            }
+        }
+    }
+
+    /** Tells whether an answer comes from {@link #announceLoss}. */
+    static boolean announcesLoss(NoticeBody.Answer answer) {
+        return answer.caller().offset() == ALL_CALLS;
+    }
+
+    /**
+     * Returns the input for such an answer. Each offset gives another even mark, which restarts a
+     * walk.
+     */
+    static CallInput afterLoss(ObjectId pipeline, String callee, long offset) {
+        return new CallInput.SeeCallee(pipeline, callee, 2 * (offset + 1));
     }
 
     private void look(PipelineView view) {
@@ -70,7 +131,7 @@ final class CallReminders {
             if (known == null) {
                 writer.step(new CallInput.SeeCallee(id, callee, mark));
             } else if (known != mark && walk == null) {
-                walk = new Walk(callee, mark, 0, view.head());
+                walk = new Walk(callee, known, mark, 0, view.head());
             }
         }
     }
@@ -85,11 +146,19 @@ final class CallReminders {
             writer.step(new CallInput.Remind(id, offset, now.callee));
         }
         if (offsets.length == 0) {
-            writer.step(new CallInput.SeeCallee(id, now.callee, now.mark));
+            if (Objects.equals(view.pipeline.calls.mark(now.callee), now.known)) {
+                writer.step(new CallInput.SeeCallee(id, now.callee, now.mark));
+            }
             walk = null;
             lookedMs -= FIRST_LOOK_MS;
         } else {
-            walk = new Walk(now.callee, now.mark, offsets[offsets.length - 1] + 1, now.end);
+            walk =
+                    new Walk(
+                            now.callee,
+                            now.known,
+                            now.mark,
+                            offsets[offsets.length - 1] + 1,
+                            now.end);
         }
         writer.shard.execute(writer::queueFlush);
     }
