@@ -91,6 +91,20 @@ public final class DocumentView {
         return spec().text(GroupFields.DEAD_LETTER);
     }
 
+    /** Returns the name of the {@code events.stream} of a pipeline, or an empty text. */
+    public String eventStream() {
+        return spec().text(PipelineFields.EVENTS_STREAM);
+    }
+
+    /** Returns the names of the pipelines that the stages of a pipeline call. */
+    public List<String> callees() {
+        return spec().items(PipelineFields.STAGES).stream()
+                .map(stage -> stage.text(StageFields.CALL))
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+    }
+
     /** Returns the streams that the stages of a pipeline write to. */
     public List<QualifiedName> stageOutputs() {
         return spec().items(PipelineFields.STAGES).stream()

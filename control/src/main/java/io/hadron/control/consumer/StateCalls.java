@@ -10,7 +10,6 @@ import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.MirrorSpec;
-import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -22,6 +21,7 @@ import io.hadron.proto.wire.StatePage;
 import io.hadron.proto.wire.StateQuestion;
 import io.hadron.proto.wire.StateSummary;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -74,16 +74,13 @@ public record StateCalls(ReadablePartition partition, @Nullable ConsumerControll
                                         "the pipeline " + pipeline.name() + " is local"));
                         return;
                     }
-                    ObjectName letters = pipeline.spec().deadLetter();
+                    Set<QualifiedName> targets = pipeline.spec().targets(pipeline.name());
                     term.imports.take(
                             pipeline.id(),
                             install,
                             stream ->
                                     view.graph().streams().contains(stream)
-                                            || (letters != null
-                                                    && pipeline.name()
-                                                            .sibling(letters)
-                                                            .equals(stream))
+                                            || targets.contains(stream)
                                             || metadata().stream(stream) == null
                                             || mayPublish.test(stream),
                             reply);

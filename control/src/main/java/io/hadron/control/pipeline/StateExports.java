@@ -6,6 +6,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.share.Shares;
 import io.hadron.control.share.Team;
 import io.hadron.control.stream.ReadablePartition;
+import io.hadron.core.backup.NoticeStreams;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.pipeline.PipelineMachine;
@@ -23,6 +24,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The sessions in which links and backups read the pipelines of one term. Shard thread only. */
@@ -271,6 +274,12 @@ public final class StateExports {
 
     public static StateSummary.Builder summary(PipelineView view, ReadablePartition partition) {
         PipelineView.CopySummary work = view.copySummary();
+        Set<QualifiedName> streams = new TreeSet<>(work.streams());
+        streams.addAll(
+                NoticeStreams.of(
+                        partition.metadata(),
+                        QualifiedName.parse(view.name()),
+                        view.pipeline.calls.callees()));
         long firstOffset = partition.firstOffset();
         StateSummary.Builder summary = StateSummary.newBuilder().setLowMark(firstOffset);
         if (PipelineBacklog.lag(view, partition) > 0) {
@@ -284,7 +293,8 @@ public final class StateExports {
                 .setWorkers(view.expectantWorkers())
                 .setUncopied(view.isFollowing() && !view.hasCopy())
                 .setHeapBytes(view.heldBytes())
-                .addAllStreams(work.streams().stream().map(QualifiedName::toString).toList());
+                .addAllCallees(view.pipeline.calls.callees())
+                .addAllStreams(streams.stream().map(QualifiedName::toString).toList());
     }
 
     private StatePage.Builder page() {

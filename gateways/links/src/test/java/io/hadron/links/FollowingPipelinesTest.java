@@ -8,6 +8,7 @@ import io.hadron.client.Publisher;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.Transaction;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.ClientTools;
@@ -332,6 +333,51 @@ class FollowingPipelinesTest {
         }
         assertThat(chargeUntil(west, 1)).containsExactly("a");
         assertThat(keys).hasSize(2).containsOnly(keys.getFirst());
+    }
+
+    @Test
+    void aCancelledCallerWaitsForTheInputOfItsChild() {
+        shop = "calls";
+        apply(
+                east,
+                """
+                {kind: Namespace, metadata: {name: NS}}
+                ---
+                {kind: Stream, metadata: {namespace: NS, name: orders}}
+                ---
+                {kind: Stream, metadata: {namespace: NS, name: parcels}}
+                ---
+                {kind: Pipeline, metadata: {namespace: NS, name: child}, spec: {input: parcels, triggers: [never], stages: [{name: s}]}}
+                ---
+                {kind: Pipeline, metadata: {namespace: NS, name: fulfil}, spec: {input: orders, stages: [{name: s, call: child}]}}
+                """);
+        west.link(shop, east.url());
+        publish(east, "created", "a");
+        Site.until(() -> east.admin().pipelines().describe("calls/child").instances().open() == 1);
+        String id =
+                east.admin()
+                        .pipelines()
+                        .instances("calls/fulfil", InstanceFilter.ALL)
+                        .getFirst()
+                        .id();
+        follow(west, false);
+        assertThatThrownBy(() -> promote(west, false, true, "calls/parcels"))
+                .hasMessageContaining("would be separated from Pipeline/calls/child");
+
+        // An open transaction holds back the copy of the cancellation.
+        try (Transaction open = east.client().begin()) {
+            open.publish("calls/parcels", Event.ofType("other", "undecided"));
+            west.awaitRows("calls/parcels", row -> row.lagRecords() > 0);
+            east.admin().pipelines().cancel("calls/fulfil", id);
+            west.awaitRows("calls/parcels", row -> row.lagRecords() > 1);
+            assertThat(west.status("calls/orders", Probe.SOURCE_AND_PROGRESS))
+                    .flatMap(MirrorRow::pipelines)
+                    .allMatch(row -> row.open() == 1)
+                    .hasSize(1);
+        }
+
+        assertThat(promoteAtRest(west).warnings()).isEmpty();
+        Site.until(() -> west.admin().pipelines().describe("calls/child").instances().open() == 0);
     }
 
     @Test

@@ -80,6 +80,7 @@ final class ChosenMirrors {
                 .values()
                 .forEach(pipeline ->
                         pipeline.outputs().forEach(output -> checkTogether(pipeline, output)));
+        pipelines.values().forEach(this::checkCallees);
         for (var followers : List.of(groups, pipelines, schedules)) {
             followers.values().removeIf(follower -> !streams.containsKey(follower.stream()));
         }
@@ -128,6 +129,23 @@ final class ChosenMirrors {
                     FailureKind.CONFLICT,
                     pipeline.ref() + " would be separated from its output " + output,
                     "promote " + (promoted ? output : input) + " too");
+        }
+    }
+
+    /** The cluster checks this too, but not in a dry run. */
+    private void checkCallees(ComparedObject caller) {
+        boolean promoted = streams.containsKey(caller.stream());
+        for (String name : caller.document().callees()) {
+            ComparedObject callee = pipelines.get(caller.qualified(name));
+            if (callee != null && streams.containsKey(callee.stream()) != promoted) {
+                throw new OperationFailure(
+                        FailureKind.CONFLICT,
+                        caller.ref()
+                                + " would be separated from "
+                                + callee.ref()
+                                + ", which it calls",
+                        "promote " + (promoted ? callee : caller).stream() + " too");
+            }
         }
     }
 

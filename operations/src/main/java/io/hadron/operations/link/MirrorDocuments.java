@@ -40,6 +40,10 @@ final class MirrorDocuments {
     private final Map<ObjectRef, String> local = new HashMap<>();
     private final Map<ObjectRef, List<ObjectRef>> groupsOf = new HashMap<>();
     private final Map<ObjectRef, List<ObjectRef>> workflowsOf = new HashMap<>();
+
+    /** The callees and the callers of each pipeline. */
+    private final Map<ObjectRef, List<ObjectRef>> partnersOf = new HashMap<>();
+
     private final Map<ObjectRef, List<Document>> connectorsOf = new HashMap<>();
     private final Set<ObjectRef> visited = new HashSet<>();
     private final Deque<ObjectRef> waiting = new ArrayDeque<>();
@@ -69,10 +73,15 @@ final class MirrorDocuments {
                                         .computeIfAbsent(used, _ -> new ArrayList<>())
                                         .add(connector));
             } else if (isWorkflow(ref)) {
+                DocumentView document = read(source, ref);
                 workflowsOf
-                        .computeIfAbsent(
-                                stream(ref, read(source, ref).input()), _ -> new ArrayList<>())
+                        .computeIfAbsent(stream(ref, document.input()), _ -> new ArrayList<>())
                         .add(ref);
+                for (String name : document.callees()) {
+                    ObjectRef callee = new ObjectRef("Pipeline", ref.namespace(), name);
+                    partnersOf.computeIfAbsent(ref, _ -> new ArrayList<>()).add(callee);
+                    partnersOf.computeIfAbsent(callee, _ -> new ArrayList<>()).add(ref);
+                }
             }
         }
         if (order.groups() && groupsOf.isEmpty()) {
@@ -242,6 +251,30 @@ final class MirrorDocuments {
             }
             waiting.add(output);
         }
+        partnersOf.getOrDefault(ref, List.of()).forEach(partner -> addPartner(ref, partner));
+    }
+
+    /** Calls travel through the input of the callee, and answers through that of the caller. */
+    private void addPartner(ObjectRef pipeline, ObjectRef partner) {
+        if (!source.containsKey(partner)) {
+            throw new OperationFailure(
+                    FailureKind.NOT_FOUND,
+                    pipeline + " calls " + partner + ", which the link's token does not see",
+                    "let the token view that pipeline, and consume its input, at " + order.link());
+        }
+        ObjectRef input = stream(partner, read(source, partner).input());
+        if (!source.containsKey(input)) {
+            throw new OperationFailure(
+                    FailureKind.NOT_FOUND,
+                    pipeline
+                            + " exchanges calls with "
+                            + partner
+                            + ", whose input "
+                            + name(input)
+                            + " the link's token does not see",
+                    "let the token consume that stream at " + order.link());
+        }
+        waiting.add(input);
     }
 
     /** Returns the streams of a connector, or the pipeline of a handler. */
@@ -305,8 +338,10 @@ final class MirrorDocuments {
         for (QualifiedName name : document.stageOutputs()) {
             outputs.add(new ObjectRef("Stream", name.namespace().value(), name.name().value()));
         }
-        if (!document.deadLetter().isEmpty()) {
-            outputs.add(new ObjectRef("Stream", namespace, document.deadLetter()));
+        for (String name : List.of(document.deadLetter(), document.eventStream())) {
+            if (!name.isEmpty()) {
+                outputs.add(new ObjectRef("Stream", namespace, name));
+            }
         }
         return outputs;
     }

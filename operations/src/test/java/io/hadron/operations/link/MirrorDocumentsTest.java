@@ -82,6 +82,34 @@ class MirrorDocumentsTest {
     }
 
     @Test
+    void aPipelineBringsItsCalleesItsCallersAndTheirEvents() {
+        List<ObjectInfo> source =
+                List.of(
+                        object("Stream", "orders", ""),
+                        object("Stream", "outcomes", ""),
+                        object(
+                                "Pipeline",
+                                "parent",
+                                "input: orders, events: {stream: outcomes}, stages: [{name: s, call: child}]"),
+                        object("Pipeline", "child", "input: parcels"),
+                        object("Stream", "parcels", ""));
+
+        for (String stream : List.of("orders", "parcels")) {
+            assertThat(mirror(stream, source).json())
+                    .contains(
+                            "shop/orders",
+                            "shop/parcels",
+                            "shop/outcomes",
+                            "name: parent",
+                            "name: child");
+        }
+        assertThatThrownBy(() -> mirror("orders", source.subList(0, 3)))
+                .hasMessageContaining("calls Pipeline/shop/child");
+        assertThatThrownBy(() -> mirror("orders", source.subList(0, 4)))
+                .hasMessageContaining("whose input shop/parcels");
+    }
+
+    @Test
     void aPatternMustBeValidAndMatch() {
         List<ObjectInfo> source = List.of(object("Stream", "aba", ""));
         assertThat(mirror("s*/a*b*a", source).json()).contains("name: aba");

@@ -28,6 +28,7 @@ public record StateAnswer(
             long unplaced,
             long heapBytes,
             List<String> streams,
+            List<String> callees,
             boolean uncopied) {}
 
     static StateAnswer of(long group, StatePage page) {
@@ -49,6 +50,7 @@ public record StateAnswer(
                         summary.getUnplaced(),
                         summary.getHeapBytes(),
                         summary.getStreamsList(),
+                        summary.getCalleesList(),
                         summary.getUncopied()));
     }
 
@@ -58,7 +60,7 @@ public record StateAnswer(
                 ByteBuffer.allocate(0),
                 false,
                 Map.of(),
-                new Summary(false, 0, 0, 0, List.of(), false));
+                new Summary(false, 0, 0, 0, List.of(), List.of(), false));
     }
 
     /**

@@ -193,8 +193,10 @@ record Draft(
     /** Returns the streams that a group or pipeline writes. */
     List<ObjectRef> outputs() {
         List<ObjectRef> outputs = new ArrayList<>();
-        if (!view.deadLetter().isEmpty()) {
-            outputs.add(new ObjectRef("Stream", ref.namespace(), view.deadLetter()));
+        for (String name : List.of(view.deadLetter(), view.eventStream())) {
+            if (!name.isEmpty()) {
+                outputs.add(new ObjectRef("Stream", ref.namespace(), name));
+            }
         }
         view.stageOutputs().forEach(name -> outputs.add(stream(name.toString())));
         return outputs;

@@ -79,6 +79,18 @@ final class SavedPipelines {
                 .map(Draft::stream);
     }
 
+    /** Returns the pipelines that the document, or any revision in use, calls. */
+    List<ObjectRef> callees(Draft draft) {
+        return Stream.concat(
+                        draft.view().callees().stream(),
+                        of(draft).stream()
+                                .flatMap(state ->
+                                        Json.texts(state.facts().path("callees")).stream()))
+                .distinct()
+                .map(name -> new ObjectRef("Pipeline", draft.ref().namespace(), name))
+                .toList();
+    }
+
     boolean hasUnplaced(Draft draft) {
         return of(draft).stream().anyMatch(state -> state.facts().path("unplaced").asLong() > 0);
     }

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -80,6 +81,7 @@ final class Scope {
         }
         if (options.as() == null) {
             addReaders(new ArrayDeque<>(roots));
+            chosen.values().forEach(this::checkCallees);
             addOthers(options.streams().isEmpty() && point.contents().selection().isEmpty());
         }
         if (Boolean.TRUE.equals(options.access())) {
@@ -213,10 +215,48 @@ final class Scope {
      * An earlier revision may name a stream that was deleted before the point. It stays deleted.
      */
     private List<ObjectRef> outputs(Draft reader) {
-        return Stream.concat(
+        return Stream.of(
                         reader.outputs().stream(),
-                        pipelines.outputs(reader).filter(documents::containsKey))
+                        pipelines.outputs(reader).filter(documents::containsKey),
+                        calleeInputs(reader))
+                .flatMap(each -> each)
+                .distinct()
                 .toList();
+    }
+
+    /** The point has the documents of all pipelines, also of those without their state. */
+    private Stream<ObjectRef> calleeInputs(Draft caller) {
+        return pipelines.callees(caller).stream().filter(documents::containsKey).map(this::inputOf);
+    }
+
+    private ObjectRef inputOf(ObjectRef pipeline) {
+        return Draft.of(pipeline, savedOrDefault(pipeline), null).input();
+    }
+
+    /** Without its callee, each open call would fail with an unknown outcome. */
+    private void checkCallees(Draft caller) {
+        for (ObjectRef callee : pipelines.callees(caller)) {
+            if (!documents.containsKey(callee)
+                    || chosen.containsKey(callee)
+                    || cluster.find(callee) != null) {
+                continue;
+            }
+            ObjectRef input = inputOf(callee);
+            boolean saved = streams.containsKey(input);
+            throw new OperationFailure(
+                    saved ? FailureKind.CONFLICT : FailureKind.NOT_FOUND,
+                    caller.ref()
+                            + " calls "
+                            + callee
+                            + ", which cannot be restored: "
+                            + (saved
+                                    ? "its input " + input + " exists"
+                                    : "the point lacks its input " + input),
+                    (saved
+                                    ? "delete that stream to restore it too"
+                                    : "choose another point with --at")
+                            + ", or apply that pipeline first; the open calls then start their children again");
+        }
     }
 
     private void warnOfDropped(Draft reader) {
@@ -339,9 +379,24 @@ final class Scope {
 
     /** Returns the objects, each after those that it needs. */
     List<Draft> drafts() {
-        return chosen.values().stream()
+        Map<ObjectRef, Draft> ordered = new LinkedHashMap<>();
+        Set<ObjectRef> seen = new HashSet<>();
+        chosen.values().forEach(draft -> addAfterCallees(draft, seen, ordered));
+        return ordered.values().stream()
                 .sorted(Comparator.comparingInt(draft -> Draft.KINDS.indexOf(draft.ref().kind())))
                 .toList();
+    }
+
+    private void addAfterCallees(Draft draft, Set<ObjectRef> seen, Map<ObjectRef, Draft> ordered) {
+        if (seen.add(draft.ref())) {
+            for (String name : draft.view().callees()) {
+                Draft callee = chosen.get(new ObjectRef("Pipeline", draft.ref().namespace(), name));
+                if (callee != null) {
+                    addAfterCallees(callee, seen, ordered);
+                }
+            }
+            ordered.put(draft.ref(), draft);
+        }
     }
 
     List<String> warnings() {

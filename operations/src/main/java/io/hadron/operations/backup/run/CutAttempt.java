@@ -90,7 +90,11 @@ final class CutAttempt {
                 states.openInstances(),
                 heldMs,
                 new Omissions(survey, contents, source.choice().lacking())
-                        .find(states.lacking(), progress.warnings(), source.call()::say));
+                        .find(
+                                states.lacking(),
+                                states.callees(),
+                                progress.warnings(),
+                                source.call()::say));
     }
 
     /** Returns false after the last step. */

@@ -47,15 +47,21 @@ final class Omissions {
      * Returns one text for each kind of omission, and warns of those that no flag has asked for.
      *
      * @param forbidden the pipelines without their state, each with the reason
+     * @param callees the pipelines that a saved revision calls
      * @param unread the warnings about progress
      */
-    List<String> find(Map<ObjectRef, String> forbidden, List<String> unread, Consumer<String> say) {
+    List<String> find(
+            Map<ObjectRef, String> forbidden,
+            Set<ObjectRef> callees,
+            List<String> unread,
+            Consumer<String> say) {
         if (Coverage.formatAt(survey.featureLevel()) == 1) {
             addOfFormatOne();
         }
         forbidden.values().stream()
                 .findFirst()
                 .ifPresent(why -> add("the state of the instances", forbidden.keySet(), why));
+        addChildren(callees);
         add(
                 "a usable document",
                 matching(document ->
@@ -90,6 +96,27 @@ final class Omissions {
             texts.add("users and tokens (see --with-access)");
         }
         return texts;
+    }
+
+    /** A selection brings only the callees of the newest revisions along. */
+    private void addChildren(Set<ObjectRef> callees) {
+        Set<String> saved = new HashSet<>();
+        contents.streams().forEach(stream -> saved.add(stream.name()));
+        for (SavedDocument document : contents.documents()) {
+            if (callees.contains(document.ref())) {
+                String input =
+                        document.ref().namespace()
+                                + "/"
+                                + DocumentViews.of(document.yaml()).input();
+                if (!saved.contains(input)) {
+                    add(
+                            "the instances",
+                            List.of(document.ref()),
+                            "an earlier revision of a saved pipeline calls it; add --stream "
+                                    + input);
+                }
+            }
+        }
     }
 
     private void addOfFormatOne() {

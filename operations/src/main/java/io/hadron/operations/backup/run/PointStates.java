@@ -27,6 +27,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -254,6 +255,19 @@ final class PointStates implements AutoCloseable {
         return all;
     }
 
+    /** Returns the pipelines that a saved revision calls. */
+    Set<ObjectRef> callees() {
+        Set<ObjectRef> callees = new LinkedHashSet<>();
+        for (Copy copy : copies.values()) {
+            copy.summary()
+                    .callees()
+                    .forEach(name ->
+                            callees.add(
+                                    new ObjectRef("Pipeline", copy.pipeline.namespace(), name)));
+        }
+        return callees;
+    }
+
     Set<ObjectRef> paused() {
         return copies.values().stream()
                 .filter(copy -> copy.summary().paused())
@@ -280,6 +294,9 @@ final class PointStates implements AutoCloseable {
                         .put("unplaced", summary.unplaced())
                         .put("heapBytes", summary.heapBytes());
         summary.streams().forEach(facts.putArray("streams")::add);
+        if (!summary.callees().isEmpty()) {
+            summary.callees().forEach(facts.putArray("callees")::add);
+        }
         return facts;
     }
 

@@ -4,6 +4,7 @@ import io.hadron.control.copy.BackupEndLookup;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.transaction.CommitGate;
+import io.hadron.core.backup.NoticeStreams;
 import io.hadron.core.backup.PartitionEnd;
 import io.hadron.core.backup.Survey;
 import io.hadron.core.cluster.Dormancy;
@@ -69,6 +70,7 @@ record BackupAnswers(NodeParts parts) {
         if (request.getStreamsCount() == 0) {
             workers = List.copyOf(view.work());
         } else if (request.getConnectors() && view.featureLevel() >= FeatureLevel.SURVIVAL) {
+            streams = NoticeStreams.addTo(view, streams);
             AttachedWork attached = new AttachedWork(view, guard);
             workers = attached.on(streams);
             streams =
