@@ -164,6 +164,40 @@ public enum DurableState {
             "the unread triggers of a paused workflow",
             "key c",
             List.of(kept(), kept(), kept(), reported("`lost`"), refused(), kept())),
+    ROUNDS(
+            "loops, with their round, its keys and the carried output",
+            "key c",
+            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
+    QUEUED_EVENTS(
+            "the events that wait for later rounds",
+            "key c",
+            List.of(kept(), kept(), kept(), kept(), refused(), kept())),
+    CALLS(
+            "open calls, with their children",
+            "key c",
+            List.of(kept(), kept(), kept(), kept(), refused(), kept())),
+    UNREAD_CALLS(
+            "unread calls, answers and cancellations of children",
+            "key r",
+            List.of(kept(), kept(), kept(), kept("open calls are repeated"), refused(), kept())),
+    END_EVENTS(
+            "the events of ends",
+            "key c, key r",
+            List.of(
+                    kept(),
+                    kept("a repeated end has the same id"),
+                    kept(),
+                    deleted(),
+                    deleted(),
+                    kept())),
+    TENANTS(
+            "queued instances, and the places of their tenants",
+            "key c",
+            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
+    DEADLINES(
+            "the deadlines from a pipeline's `timeout`",
+            "key c",
+            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
     STAGE_KEYS(
             "the idempotency keys of stages",
             "key o",

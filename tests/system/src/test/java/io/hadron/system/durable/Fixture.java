@@ -41,6 +41,13 @@ interface Fixture {
             case WAITS -> PipelineFixtures::waits;
             case TRIGGER_IDS -> PipelineFixtures::triggerIds;
             case UNREAD_TRIGGERS -> PipelineFixtures::unreadTriggers;
+            case ROUNDS -> LoopFixtures::rounds;
+            case QUEUED_EVENTS -> LoopFixtures::queuedEvents;
+            case CALLS -> CallFixtures::calls;
+            case UNREAD_CALLS -> CallFixtures::unreadCalls;
+            case END_EVENTS -> LoopFixtures::endEvents;
+            case TENANTS -> LoopFixtures::tenants;
+            case DEADLINES -> LoopFixtures::deadlines;
             case STAGE_KEYS -> PipelineFixtures::stageKeys;
             case SINK_KEYS -> WorkerFixtures::sinkKeys;
             case SINKS -> WorkerFixtures::sinks;

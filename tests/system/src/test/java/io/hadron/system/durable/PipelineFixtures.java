@@ -51,18 +51,18 @@ final class PipelineFixtures {
     }
 
     /** Returns the id of the instance. */
-    private static String order(User user, String key) {
+    static String order(User user, String key) {
         return "0/" + user.publish(key, "type=created", "id=" + key).get("offset");
     }
 
-    private static JsonNode work(User user, String stage, String key, String verdict) {
+    static JsonNode work(User user, String stage, String key, String verdict) {
         JsonNode task = user.receive("/pipelines/default/$/stages/" + stage);
         assertThat(task.at("/root/key").asText()).isEqualTo(key);
         user.settle(task, verdict);
         return task;
     }
 
-    private static JsonNode finish(User user, String stage, String key) {
+    static JsonNode finish(User user, String stage, String key) {
         return work(user, stage, key, "'ack':true");
     }
 
@@ -89,7 +89,7 @@ final class PipelineFixtures {
         return Fate.KEPT;
     }
 
-    private static InstanceInfo await(User user, String id, String state) {
+    static InstanceInfo await(User user, String id, String state) {
         return patiently()
                 .ignoreException(HadronException.NotFound.class)
                 .until(
