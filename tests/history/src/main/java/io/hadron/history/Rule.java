@@ -130,6 +130,18 @@ public enum Rule {
     G5_ALL_END,
     /** A snapshot with the later records gives the same state as all records. */
     G6_SNAPSHOT_IS_REPLAY,
+    /** Each round has its own idempotency keys, keeps them, and follows the round before. */
+    U1_ROUND_KEYS,
+    /** No round begins after a cancellation. */
+    U2_NO_ROUND_AFTER_CANCEL,
+    /** Each end of an instance has one event. */
+    U3_ONE_EVENT_PER_END,
+    /** A call starts one child, and gets the result of that child. */
+    U4_CHILD_ONCE,
+    /** A child ends with its parent, and before the parent compensates a cancellation. */
+    U5_CHILD_ENDS_WITH_PARENT,
+    /** An event ends one wait in one round. */
+    U6_EVENT_IN_ONE_ROUND,
     /** Each due time of a schedule has one event, or the next event counts it as skipped. */
     Y1_DUE_TIMES_ONCE,
     /**

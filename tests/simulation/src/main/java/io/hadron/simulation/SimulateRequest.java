@@ -53,6 +53,9 @@ final class SimulateRequest {
     @Option(names = "--ledger")
     boolean ledger;
 
+    @Option(names = "--loops")
+    boolean loops;
+
     @Option(names = "--heal")
     boolean heal;
 
@@ -77,6 +80,14 @@ final class SimulateRequest {
                 .complete();
     }
 
+    /** Returns whether any mode is chosen so far. */
+    private static boolean refuseBeside(boolean others, boolean chosen, String mode) {
+        if (others && chosen) {
+            throw new IllegalArgumentException(mode + " takes no other mode");
+        }
+        return others || chosen;
+    }
+
     private SimulateRequest complete() {
         if (seeds > Long.MAX_VALUE - options.seed()) {
             throw new IllegalArgumentException(
@@ -92,31 +103,15 @@ final class SimulateRequest {
             throw new IllegalArgumentException(
                     "--workflows runs at feature level 12, which has no dense streams; use --ledger");
         }
-        if (schedules && (added || mirror || workflows)) {
-            throw new IllegalArgumentException("--schedules takes no other mode");
-        }
-        if (ledger && (added || mirror || workflows || schedules)) {
-            throw new IllegalArgumentException("--ledger takes no other mode");
-        }
-        if (disasters && (added || mirror || workflows || schedules || ledger)) {
-            throw new IllegalArgumentException("--disasters takes no other mode");
-        }
-        if (heal && (added || mirror || workflows || schedules || ledger || disasters)) {
-            throw new IllegalArgumentException("--heal takes no other mode");
-        }
-        if (dormant && (added || mirror || workflows || schedules || ledger || disasters || heal)) {
-            throw new IllegalArgumentException("--dormant takes no other mode");
-        }
-        if (tier
-                && (added || mirror || workflows || schedules || ledger || disasters || heal
-                        || dormant)) {
-            throw new IllegalArgumentException("--tier takes no other mode");
-        }
-        if (torn
-                && (added || mirror || workflows || schedules || ledger || disasters || heal
-                        || dormant || tier)) {
-            throw new IllegalArgumentException("--torn takes no other mode");
-        }
+        boolean others = added || mirror || workflows;
+        others = refuseBeside(others, schedules, "--schedules");
+        others = refuseBeside(others, ledger, "--ledger");
+        others = refuseBeside(others, disasters, "--disasters");
+        others = refuseBeside(others, loops, "--loops");
+        others = refuseBeside(others, heal, "--heal");
+        others = refuseBeside(others, dormant, "--dormant");
+        others = refuseBeside(others, tier, "--tier");
+        refuseBeside(others, torn, "--torn");
         if (torn) {
             options = options.withTornWrites();
         } else if (tier) {
@@ -127,6 +122,8 @@ final class SimulateRequest {
             options = options.withHealing();
         } else if (disasters) {
             options = options.withDisasters();
+        } else if (loops) {
+            options = options.withLoops();
         } else if (ledger) {
             options = options.withLedger();
         } else if (schedules) {

@@ -32,6 +32,7 @@ import io.hadron.simulation.controller.SimGroup;
 import io.hadron.simulation.controller.TierPlan;
 import io.hadron.simulation.ledger.DisasterRun;
 import io.hadron.simulation.ledger.LedgerRun;
+import io.hadron.simulation.ledger.LoopRun;
 import io.hadron.simulation.mirror.MirrorRun;
 import io.hadron.simulation.mirror.Scene;
 import io.hadron.simulation.sabotage.PlantedBug;
@@ -188,9 +189,12 @@ public final class Simulation {
                             (int) faultyMs());
             return;
         }
-        if (options.load() == Load.WORKFLOWS) {
+        if (options.load() == Load.WORKFLOWS || options.load() == Load.LOOPS) {
             var scene = new RunScene(cluster, scheduler, history, options.bug(), dice.split());
-            standalone = new WorkflowRun(scene, around, faults.mixture());
+            standalone =
+                    options.load() == Load.LOOPS
+                            ? new LoopRun(scene, around)
+                            : new WorkflowRun(scene, around, faults.mixture());
             return;
         }
         if (options.load() == Load.LEDGER || options.load() == Load.DISASTERS) {

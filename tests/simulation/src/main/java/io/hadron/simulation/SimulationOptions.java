@@ -100,6 +100,9 @@ public record SimulationOptions(
         if (bug.needsHealing()) {
             return Load.HEAL;
         }
+        if (bug.needsLoops()) {
+            return Load.LOOPS;
+        }
         if (bug.needsLedger()) {
             return Load.LEDGER;
         }
@@ -162,6 +165,10 @@ public record SimulationOptions(
         return with(Load.DISASTERS);
     }
 
+    public SimulationOptions withLoops() {
+        return with(Load.LOOPS);
+    }
+
     public SimulationOptions withLedger() {
         return with(Load.LEDGER);
     }
@@ -217,7 +224,11 @@ public record SimulationOptions(
             return Mixture.draw(dice.split(), lasting, nodes).withSyncs().thinned(dice.split());
         }
         // One node gets through more of a graph, in a fraction of the time.
-        boolean graphs = load == Load.WORKFLOWS || load == Load.LEDGER || load == Load.DISASTERS;
+        boolean graphs =
+                load == Load.WORKFLOWS
+                        || load == Load.LEDGER
+                        || load == Load.DISASTERS
+                        || load == Load.LOOPS;
         boolean alone = graphs && dice.chance(0.65) && nodes == 0;
         Mixture drawn = Mixture.draw(dice.split(), without, alone ? 1 : nodes);
         if (graphs || load == Load.SCHEDULES || load == Load.TIER) {
@@ -266,6 +277,7 @@ public record SimulationOptions(
                     case SCHEDULES -> " --schedules";
                     case DISASTERS -> " --disasters";
                     case LEDGER -> " --ledger";
+                    case LOOPS -> " --loops";
                     case DORMANT -> " --dormant";
                     case TIER -> " --tier";
                     case TORN -> " --torn";

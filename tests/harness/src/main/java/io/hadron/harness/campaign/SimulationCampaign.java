@@ -25,6 +25,7 @@ record SimulationCampaign(String mode, String flags, int briefSeeds, int fullSee
                 new SimulationCampaign("workflows", "--workflows", 500, 50_000),
                 new SimulationCampaign("ledger", "--ledger", 500, 20_000),
                 new SimulationCampaign("disasters", "--disasters", 500, 20_000),
+                new SimulationCampaign("loops", "--loops", 300, 20_000),
                 new SimulationCampaign("schedules", "--schedules", 300, 10_000),
                 new SimulationCampaign("dormant", "--dormant", 200, 20_000),
                 new SimulationCampaign("tier", "--tier", 500, 20_000),

@@ -28,6 +28,8 @@ public enum Load {
     LEDGER,
     /** The shop, with restores, promotions and forced recoveries. */
     DISASTERS,
+    /** Subscriptions run in rounds and call children, and a ledger judges them. */
+    LOOPS,
     /** Nodes stay away or die under the plain load, and the cluster heals itself. */
     HEAL,
     /** The plain load comes and goes, so that partitions become dormant. */
@@ -43,6 +45,7 @@ public enum Load {
                 && this != SCHEDULES
                 && this != LEDGER
                 && this != DISASTERS
+                && this != LOOPS
                 && this != TIER;
     }
 

@@ -19,7 +19,7 @@ public sealed interface RunPlan permits MirrorPlan, WorkflowPlan, SchedulePlan, 
         if (load == Load.DISASTERS) {
             return new WorkflowPlan(false, 0);
         }
-        if (load == Load.LEDGER) {
+        if (load == Load.LEDGER || load == Load.LOOPS) {
             return new WorkflowPlan(false, WorkflowPlan.draw(dice.split()).spareHeapBytes());
         }
         return load == Load.MIRROR

@@ -79,7 +79,10 @@ public final class SimController {
             boolean dense) {
         // The model of workflows has the rules of their first level. The shop raises the level.
         int level =
-                plan instanceof WorkflowPlan && load != Load.DISASTERS && !dense
+                plan instanceof WorkflowPlan
+                                && load != Load.DISASTERS
+                                && load != Load.LOOPS
+                                && !dense
                         ? FeatureLevel.WORKFLOWS
                         : FeatureLevel.NEWEST;
         this.load = load;

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class ShopPartition {
     final int index;
     final PipelineAt at;
+    final QualifiedName pipeline;
 
     private final RunScene scene;
     private final Dice dice;
@@ -43,18 +44,31 @@ final class ShopPartition {
     private boolean changed;
     private int terms;
 
+    /** Runs after each committed record of pipelines. */
+    Runnable onCommit = () -> {};
+
     /**
      * @param onChange runs soon after a commit, outside the process that has made it
      */
     ShopPartition(
             RunScene scene, QualifiedName stream, int index, Consumer<ShopPartition> onChange) {
+        this(scene, stream, WorkflowPlan.PIPELINE, index, onChange);
+    }
+
+    ShopPartition(
+            RunScene scene,
+            QualifiedName stream,
+            QualifiedName pipeline,
+            int index,
+            Consumer<ShopPartition> onChange) {
+        this.pipeline = pipeline;
         this.scene = scene;
         this.dice = scene.dice.split();
         this.id =
                 Objects.requireNonNull(
                                 scene.controller()
                                         .state()
-                                        .pipeline(stream.sibling(WorkflowPlan.PIPELINE.name())))
+                                        .pipeline(stream.sibling(pipeline.name())))
                         .id();
         this.index = index;
         this.at =
@@ -82,6 +96,7 @@ final class ShopPartition {
         if (replays.view() != null && dice.chance(0.08)) {
             replays.restore();
         }
+        onCommit.run();
         if (!changed) {
             changed = true;
             scene.scheduler.after(
@@ -118,8 +133,12 @@ final class ShopPartition {
     }
 
     String order(InstanceView instance) {
+        return event(instance).key();
+    }
+
+    SimEvent event(InstanceView instance) {
         String value = Objects.requireNonNull(input.visible().get(instance.offset())).value();
-        return Objects.requireNonNull(SimEvent.of(value)).key();
+        return Objects.requireNonNull(SimEvent.of(value));
     }
 
     /** Returns the key that an operator sees. */
@@ -133,7 +152,7 @@ final class ShopPartition {
     String key(String sent, TaskHead head, String stage, int item) {
         var own =
                 new StageKeyBuilder(
-                        WorkflowPlan.PIPELINE.toString(),
+                        pipeline.toString(),
                         head.getKeyId(),
                         head.getOffset(),
                         null,
@@ -166,7 +185,8 @@ final class ShopPartition {
                         view != null
                                 && !view.isFollowing()
                                 && view.head() >= end
-                                && view.unplaced() == 0);
+                                && view.unplaced() == 0
+                                && view.pipeline.notices.size() == 0);
     }
 
     /** Compares replay and snapshot with a leader that has nothing left to commit. */

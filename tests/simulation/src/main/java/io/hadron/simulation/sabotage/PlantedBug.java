@@ -247,6 +247,16 @@ public enum PlantedBug {
     LEDGER_RULES_OF_LEVEL_18("H1"),
     /** A checkpoint writes its new rows, but not its deletions. */
     LEDGER_ROWS_NOT_DELETED("G6"),
+    /** All rounds get the keys of the first. */
+    LEDGER_LOOP_KEY_WITHOUT_ROUND("U1"),
+    /** A cancellation is confirmed, and has no effect. */
+    LEDGER_LOOP_CANCEL_MISSED("U2"),
+    /** A cancelled instance has no event. */
+    LEDGER_LOOP_END_UNREPORTED("U3"),
+    /** The event of a call also starts the child as a trigger. */
+    LEDGER_LOOP_CHILD_TRIGGERED("U4"),
+    /** A cancelled child runs again. */
+    LEDGER_LOOP_CHILD_REVIVED("U5"),
     /** A key names only the place of its event, which a new record gets after a loss. */
     DISASTER_KEY_WITHOUT_ORIGIN("W1"),
     /** A key names the cluster that runs the stage. */
@@ -336,6 +346,10 @@ public enum PlantedBug {
 
     public boolean needsLedger() {
         return name().startsWith("LEDGER_");
+    }
+
+    public boolean needsLoops() {
+        return name().startsWith("LEDGER_LOOP_");
     }
 
     public boolean needsDisasters() {

@@ -1,0 +1,24 @@
+package io.hadron.simulation;
+
+import io.hadron.simulation.ledger.LoopSituation;
+import java.util.List;
+
+/** The runs of subscriptions that loop and call. */
+class LoopSimulationTest extends SimulatedMode {
+    private static final int QUICK_SEEDS = 5;
+    private static final int SEEDS = 100;
+
+    LoopSimulationTest() {
+        super("loops", SimulationOptions.seed(1).withLoops(), QUICK_SEEDS, SEEDS);
+    }
+
+    @Override
+    List<Goals> goals() {
+        return List.of(Goals.situations(LoopSituation.values()));
+    }
+
+    @Override
+    List<Integer> pinned() {
+        return List.of(1);
+    }
+}
