@@ -170,9 +170,13 @@ final class CallRecords {
                     pipeline, caller(), is(NoticeBody.Request.COMPENSATE), inOrder);
         }
         ByteReader in = new ByteReader(Objects.requireNonNull(record.value()));
+        NoticeBody.Answer answer = (NoticeBody.Answer) NoticeBody.read(in);
+        if (inOrder && CallReminders.announcesLoss(answer)) {
+            return CallReminders.afterLoss(pipeline, parts[2], record.offset());
+        }
         return new CallInput.Answer(
                 pipeline,
-                (NoticeBody.Answer) NoticeBody.read(in),
+                answer,
                 Integer.parseInt(parts[3]),
                 Long.parseLong(parts[4]),
                 ListCodec.read(in, () -> CopyItem.readBytes(in)));

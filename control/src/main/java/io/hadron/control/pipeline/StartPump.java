@@ -459,6 +459,7 @@ final class StartPump implements InputReader.Receiver {
                 partition.place(),
                 view.name());
         pass(new PipelineInput.RangeLost(id, first, end));
+        reminders.announceLoss(view);
     }
 
     private boolean matches(RecordView record) {

@@ -69,10 +69,7 @@ public final class CallApplier {
             UUID id =
                     task.workId(
                             pipeline,
-                            "call "
-                                    + task.instance.graph.revision()
-                                    + " after "
-                                    + (last == null ? 0 : last.id()));
+                            "call " + callee(task) + " after " + (last == null ? 0 : last.id()));
             task.child =
                     new ChildCall(
                             id.getMostSignificantBits() ^ id.getLeastSignificantBits(),
