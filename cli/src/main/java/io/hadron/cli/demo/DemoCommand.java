@@ -24,7 +24,12 @@ import picocli.CommandLine.Option;
                     + " partitions; the"
                     + " others continue without it."
         },
-        subcommands = {PipelineDemoCommand.class, WorkersDemoCommand.class, KafkaDemoCommand.class})
+        subcommands = {
+            PipelineDemoCommand.class,
+            AgentDemoCommand.class,
+            WorkersDemoCommand.class,
+            KafkaDemoCommand.class
+        })
 public final class DemoCommand extends CliCommand {
     private static final int SHORTEST_SECONDS = 6;
     private static final int RATE = 3_000;
