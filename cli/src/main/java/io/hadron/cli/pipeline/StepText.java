@@ -52,7 +52,10 @@ record StepText(InstanceInfo info, Set<String> calls) {
             case "RESOLVED" -> "resolved by " + step.who() + reason(step);
             case "REDRIVEN" -> "redriven by " + step.who() + ", with the same idempotency keys";
             case "RETRIED" -> "retried by " + step.who();
-            case "ROUND" -> "began round " + Figures.count(step.attempt());
+            case "ROUND" ->
+                    "began round "
+                            + Figures.count(step.attempt())
+                            + "; earlier rounds are not kept";
             case "IGNORED" ->
                     (step.stage().isEmpty() ? "ignored " : "stays with its revision: ")
                             + step.text();

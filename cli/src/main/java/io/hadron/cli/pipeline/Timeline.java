@@ -120,8 +120,15 @@ public final class Timeline {
                                     : ""));
         }
         waits();
-        untold.forEach(this::present);
-        overview.calls().values().forEach(this::children);
+        for (InstanceInfo.Stage stage : info.stages()) {
+            if (untold.contains(stage)) {
+                present(stage);
+            }
+            InstanceOverview.Call call = overview.calls().get(stage.name());
+            if (call != null) {
+                children(call);
+            }
+        }
         Instant deadline = overview.deadline();
         if (deadline != null && info.ended() == null && !info.cancelling()) {
             line(
@@ -138,10 +145,11 @@ public final class Timeline {
     }
 
     /**
-     * A skip has no time, so it stands in the order of the document. After a rerun it stands last.
+     * A skip has no time, so it stands in the order of the document, but not before its round.
+     * After a rerun it stands last.
      */
     private List<InstanceInfo.Stage> skippedBefore(InstanceInfo.Step step) {
-        return info.run() > 1 || step.stage().isEmpty()
+        return info.run() > 1 || step.stage().isEmpty() || step.kind().equals("ROUND")
                 ? List.of()
                 : info.stages().stream()
                         .takeWhile(stage -> !stage.name().equals(step.stage()))
