@@ -67,6 +67,7 @@ class PlanTranscriptTest {
                 "quotas",
                 "workflows",
                 "outcomes",
+                "loops",
                 "workers",
                 "worker-problems"
             })

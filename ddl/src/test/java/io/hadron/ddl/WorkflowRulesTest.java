@@ -45,7 +45,7 @@ class WorkflowRulesTest {
                 .toList();
     }
 
-    private static void assertRefused(String document, String reason) {
+    static void assertRefused(String document, String reason) {
         long line = document.substring(0, document.indexOf('!')).lines().count();
         assertThat(problems(document))
                 .singleElement()
