@@ -37,6 +37,11 @@ public final class LimitGranter {
         long granted;
         boolean unanswered;
 
+        /** The sum of an earlier grant, whose receipt shows that grants arrive, and its time. */
+        long probe;
+
+        long probeMs;
+
         Asker(long term, LimitAsk ask) {
             this.term = term;
             this.ask = ask;
@@ -46,10 +51,21 @@ public final class LimitGranter {
             return granted - ask.received();
         }
 
+        /** A partition whose grants are lost gets no more, since the others would lack them. */
         long lacking(long nowMs) {
             return nowMs - heardMs >= LimitShare.VALID_MS
+                            || (ask.received() < probe && nowMs - probeMs >= LimitShare.VALID_MS)
                     ? 0
                     : Math.max(0, ask.wanted() - underWay());
+        }
+
+        void give(long count, long nowMs) {
+            granted += count;
+            unanswered = true;
+            if (ask.received() >= probe) {
+                probe = granted;
+                probeMs = nowMs;
+            }
         }
 
         long places(long nowMs) {
@@ -164,8 +180,7 @@ public final class LimitGranter {
                 lastServed = needy.get(i);
                 Asker asker = Objects.requireNonNull(askers.get(lastServed));
                 long count = Math.min(part, asker.lacking(nowMs));
-                asker.granted += count;
-                asker.unanswered = true;
+                asker.give(count, nowMs);
                 left -= count;
             }
         }

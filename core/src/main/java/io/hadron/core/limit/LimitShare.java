@@ -25,6 +25,9 @@ public final class LimitShare {
     private boolean answered;
     private long heardMs;
 
+    /** All permits that were granted before this time have arrived. */
+    private long receivedToMs;
+
     public int permits() {
         return permits;
     }
@@ -82,6 +85,9 @@ public final class LimitShare {
             return null;
         }
         heardMs = last == null || isIdle() ? nowMs : heardMs;
+        if (last == null || last.granterTerm() != granterTerm || (answered && isIdle())) {
+            receivedToMs = nowMs;
+        }
         asked = next;
         answered = false;
         return next;
@@ -93,7 +99,10 @@ public final class LimitShare {
         }
         int more = (int) Math.max(0, grant.granted() - received);
         received += more;
-        if (nowMs >= grant.sentMs() + VALID_MS) {
+        // After lost grants the sum has old permits, which would all start at once.
+        boolean old = nowMs >= receivedToMs + REPEAT_MS + VALID_MS;
+        receivedToMs = Math.max(receivedToMs, grant.sentMs());
+        if (old || nowMs >= grant.sentMs() + VALID_MS) {
             returned += more;
             return;
         }
