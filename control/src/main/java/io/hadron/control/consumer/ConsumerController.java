@@ -319,6 +319,11 @@ public final class ConsumerController implements LogListener, PartitionListener 
         return problem != null ? problem : groups.limits.problem(group);
     }
 
+    /** Why the group's limit holds back its next messages, or null. */
+    @Nullable String limitCause(ObjectId group) {
+        return groups.limits.cause(group);
+    }
+
     /** Why the group's dead letters cannot be copied now, or null if they can. */
     @Nullable Failure deadLetterProblem(ObjectId group) {
         return groups.deadLetters.problem(group);

@@ -99,7 +99,8 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
             return;
         }
         Failure stall = stall(fate);
-        ExplainResponse plain = withCause(describe(fate, group, partition, offset), stall);
+        ExplainResponse plain =
+                withLimit(withCause(describe(fate, group, partition, offset), stall), fate);
         if (withKey && fate instanceof OffsetFate.BehindKey behind) {
             String first = stateOf(behind.first());
             RecordLookup.find(
@@ -185,6 +186,16 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                         || fate instanceof OffsetFate.BehindKey
                 ? controller.readProblem(group.id())
                 : null;
+    }
+
+    private ExplainResponse withLimit(ExplainResponse plain, OffsetFate fate) {
+        String cause =
+                fate instanceof OffsetFate.AheadOfHead || fate instanceof OffsetFate.Waiting
+                        ? controller.limitCause(group.id())
+                        : null;
+        return cause == null
+                ? plain
+                : plain.toBuilder().setText(plain.getText() + "; " + cause).build();
     }
 
     private static ExplainResponse withCause(ExplainResponse plain, @Nullable Failure cause) {

@@ -74,7 +74,7 @@ final class GroupDriver implements LogMachine {
         this.channels =
                 new ChannelTable(
                         leader, log, partition, directory, services.traffic(), this::deserted);
-        this.limits = new GroupLimits(leader, partition, log);
+        this.limits = new GroupLimits(leader, partition, log, channels);
         this.pump =
                 new DeliveryPump(
                         leader,

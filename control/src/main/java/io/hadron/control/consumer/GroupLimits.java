@@ -1,9 +1,9 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.fetch.TierWaitNotices;
 import io.hadron.control.limit.LimitExchange;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
-import io.hadron.control.shard.MachineDeadline;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.model.AttemptRange;
 import io.hadron.core.consumer.model.ConsumerEffect;
@@ -11,6 +11,7 @@ import io.hadron.core.limit.LimitKey;
 import io.hadron.core.limit.LimitShare;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.StartLimit;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.peer.LimitMessage;
@@ -22,9 +23,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the deliveries of limited groups within the permits of this leader. Shard thread only. */
 final class GroupLimits {
+    /** A member that is about to take a message wants no permit, so demand has short gaps. */
+    private static final long GAP_MS = 1_000;
+
+    /** With a low rate each message waits long, and a notice for each would flood the log. */
+    private static final long QUIET_MS = 60_000;
+
     private final LeadingMachine leader;
     private final ReadablePartition partition;
     private final ReplicaLog log;
+    private final ChannelTable channels;
 
     /**
      * Null outside a term, and while no group has had a limit, so that an idle partition stays
@@ -34,21 +42,42 @@ final class GroupLimits {
 
     private final class Term {
         final SortedMap<LimitKey, LimitShare> shares = new TreeMap<>();
-        final LimitExchange exchange = new LimitExchange(partition, log, shares);
-        final MachineDeadline deadline =
-                new MachineDeadline(partition.shard(), partition.clock(), leader::queueFlush);
+        final LimitExchange exchange =
+                new LimitExchange(partition, log, shares, leader::queueFlush);
 
         /** The permits of open plans, whose records may take long to read. */
         final Map<ObjectId, Integer> planned = new TreeMap<>();
 
         final Map<ObjectId, Integer> lacking = new TreeMap<>();
+        final Map<ObjectId, Hold> holds = new TreeMap<>();
         long nextMs = Long.MAX_VALUE;
     }
 
-    GroupLimits(LeadingMachine leader, ReadablePartition partition, ReplicaLog log) {
+    /** The waits of a group for permits. */
+    private static final class Hold {
+        long seenMs;
+        long quietUntilMs = Long.MIN_VALUE;
+        boolean told;
+
+        /** Null from a delivery until the next wait. */
+        @Nullable TierWaitNotices notices;
+
+        void end(long nowMs) {
+            quietUntilMs = told ? nowMs + QUIET_MS : quietUntilMs;
+            told = false;
+            notices = null;
+        }
+    }
+
+    GroupLimits(
+            LeadingMachine leader,
+            ReadablePartition partition,
+            ReplicaLog log,
+            ChannelTable channels) {
         this.leader = leader;
         this.partition = partition;
         this.log = log;
+        this.channels = channels;
     }
 
     private static LimitKey key(ObjectId group) {
@@ -95,6 +124,10 @@ final class GroupLimits {
             int count = (int) delivery.ranges().stream().mapToLong(AttemptRange::count).sum();
             term.planned.computeIfPresent(
                     delivery.group(), (_, planned) -> Math.max(0, planned - count));
+            Hold hold = term.holds.get(delivery.group());
+            if (hold != null) {
+                hold.end(leader.nowMs());
+            }
         }
     }
 
@@ -111,6 +144,7 @@ final class GroupLimits {
             return;
         }
         now.shares.keySet().removeIf(key -> partition.metadata().group(key.object()) == null);
+        now.holds.keySet().removeIf(group -> !isLimited(group));
         now.shares.forEach((key, share) -> {
             ObjectId group = key.object();
             if (!leader.machine().hasOpenPlan(group)) {
@@ -121,15 +155,33 @@ final class GroupLimits {
                     isLimited(group)
                             ? leader.machine().inFlight(group) + now.planned.getOrDefault(group, 0)
                             : 0);
+            if (share.holdsBack()) {
+                held(group, now.holds.computeIfAbsent(group, _ -> new Hold()));
+            }
         });
         now.nextMs = now.exchange.endTurn();
-        now.deadline.set(now.nextMs);
+    }
+
+    /** Tells the members of a long wait. The repeated asks cause the turns for that. */
+    private void held(ObjectId group, Hold hold) {
+        long nowMs = leader.nowMs();
+        if (hold.notices == null || nowMs - hold.seenMs > GAP_MS) {
+            hold.notices = new TierWaitNotices(nowMs);
+        }
+        hold.seenMs = nowMs;
+        boolean quiet = nowMs < hold.quietUntilMs && term().exchange.problem(group) == null;
+        String cause = !quiet && hold.notices.take(nowMs) ? cause(group) : null;
+        if (cause != null) {
+            hold.told = true;
+            channels.membersOf(group).values().forEach(member -> member.tell(cause));
+        }
     }
 
     void received(LimitMessage message) {
         if (leader.isLeading()) {
             term().exchange.received(message);
-            leader.queueFlush();
+            // The first partition's grant to itself arrives during a flush, which queues no other.
+            leader.wake();
         }
     }
 
@@ -137,14 +189,29 @@ final class GroupLimits {
         return term == null || term.nextMs == Long.MAX_VALUE;
     }
 
+    /** Returns why the limit holds back messages that a member could take, or null. */
+    @Nullable String cause(ObjectId group) {
+        if (term == null) {
+            return null;
+        }
+        Hold hold = term.holds.get(group);
+        StartLimit limit = LimitExchange.limitOf(partition.metadata(), key(group));
+        if (hold == null || limit == null || leader.nowMs() - hold.seenMs > GAP_MS) {
+            return null;
+        }
+        return Objects.requireNonNullElse(
+                term.exchange.problem(group),
+                "messages wait for the group's limit of " + limit.text());
+    }
+
     @Nullable Failure problem(ObjectId group) {
-        String problem = term == null ? null : term.exchange.problem(group);
-        return problem == null ? null : Failures.of(ErrorCode.UNAVAILABLE, problem);
+        String cause = cause(group);
+        return cause == null ? null : Failures.of(ErrorCode.UNAVAILABLE, cause);
     }
 
     void end() {
         if (term != null) {
-            term.deadline.set(Long.MAX_VALUE);
+            term.exchange.endTerm();
             term = null;
         }
     }

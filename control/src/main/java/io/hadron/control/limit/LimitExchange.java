@@ -1,6 +1,7 @@
 package io.hadron.control.limit;
 
 import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.shard.MachineDeadline;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.limit.LimitAsk;
@@ -29,15 +30,21 @@ public final class LimitExchange {
     private final ReplicaLog log;
     private final SortedMap<LimitKey, LimitShare> shares;
     private final SortedMap<LimitKey, LimitGranter> granters = new TreeMap<>();
+    private final MachineDeadline deadline;
 
     /**
      * @param log of the consumer controller
+     * @param queueTurn runs when asks or grants are due
      */
     public LimitExchange(
-            ReadablePartition partition, ReplicaLog log, SortedMap<LimitKey, LimitShare> shares) {
+            ReadablePartition partition,
+            ReplicaLog log,
+            SortedMap<LimitKey, LimitShare> shares,
+            Runnable queueTurn) {
         this.partition = partition;
         this.log = log;
         this.shares = shares;
+        this.deadline = MachineDeadline.pacing(partition.shard(), partition.clock(), queueTurn);
     }
 
     /** The caller must have a turn afterwards. */
@@ -78,11 +85,18 @@ public final class LimitExchange {
     }
 
     /**
-     * Sends the asks and grants that are due. Returns the time for the next turn, or {@link
+     * Sends the asks and grants that are due. Returns the time of the next turn, or {@link
      * Long#MAX_VALUE}.
      */
     public long endTurn() {
-        return shares.isEmpty() && granters.isEmpty() ? Long.MAX_VALUE : Math.min(ask(), grant());
+        long nextMs =
+                shares.isEmpty() && granters.isEmpty() ? Long.MAX_VALUE : Math.min(ask(), grant());
+        deadline.set(nextMs);
+        return nextMs;
+    }
+
+    public void endTerm() {
+        deadline.set(Long.MAX_VALUE);
     }
 
     private long ask() {

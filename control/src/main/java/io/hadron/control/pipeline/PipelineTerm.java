@@ -94,7 +94,8 @@ public final class PipelineTerm {
         this.machine = stored.machine();
         this.times = new InputTimes(partition);
         this.added = new AddedPartition(writer, times);
-        this.limits = new LimitExchange(partition, writer.log, machine.limitShares());
+        this.limits =
+                new LimitExchange(partition, writer.log, machine.limitShares(), writer::queueFlush);
         this.reports = new TaskReports(writer);
         this.outputs = new OutputSender(writer, reports::outputsPlaced);
         this.exports = new StateExports(writer, machine, outputs);
@@ -385,13 +386,14 @@ public final class PipelineTerm {
         if (!held) {
             writer.step(new PipelineInput.OfferTasks(TASKS_PER_TURN, partition.heap().listRoom()));
         }
-        wakeMs = Math.min(wakeMs, limits.endTurn());
+        long limitMs = limits.endTurn();
         outputs.run();
         exports.run();
         channels.values().forEach(WorkerChannel::send);
         writer.write();
         deadlineMs = held ? wakeMs : Math.min(wakeMs, machine.nextDeadlineMs());
         deadline.set(deadlineMs);
+        deadlineMs = Math.min(deadlineMs, limitMs);
     }
 
     /** Returns the time of the next work; 0 while workers are connected or a problem lasts. */
@@ -442,6 +444,7 @@ public final class PipelineTerm {
         times.close();
         reports.end();
         deadline.set(Long.MAX_VALUE);
+        limits.endTerm();
         for (WorkerChannel channel : channels.values()) {
             channel.close();
             channel.feed.end(why);

@@ -9,11 +9,19 @@ public final class MachineDeadline {
     private final Runnable onDue;
     private @Nullable ShardTimer timer;
     private long dueMs = Long.MAX_VALUE;
+    private boolean paces;
 
     public MachineDeadline(Shard shard, DeadlineClock clock, Runnable onDue) {
         this.shard = shard;
         this.clock = clock;
         this.onDue = onDue;
+    }
+
+    /** Returns a deadline that a virtual clock reaches only when it is told to advance. */
+    public static MachineDeadline pacing(Shard shard, DeadlineClock clock, Runnable onDue) {
+        MachineDeadline deadline = new MachineDeadline(shard, clock, onDue);
+        deadline.paces = true;
+        return deadline;
     }
 
     /** Moves the deadline; Long.MAX_VALUE for none. */
@@ -30,6 +38,9 @@ public final class MachineDeadline {
                 dueMs == Long.MAX_VALUE
                         ? null
                         : shard.schedule(Math.max(0, dueMs - clock.millis()), this::due);
+        if (timer != null) {
+            timer.paces = paces;
+        }
     }
 
     /** Sets the timer anew, after the clock has skipped time. Any thread. */

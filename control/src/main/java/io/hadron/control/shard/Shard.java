@@ -5,6 +5,7 @@ import io.hadron.storage.StoreOp;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.StoreWrite.Haste;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.Executor;
@@ -133,6 +134,20 @@ public abstract class Shard implements Executor {
     /** The timer that is due next, or null. */
     protected final @Nullable ShardTimer nextTimer() {
         return timers.peek();
+    }
+
+    /**
+     * As {@link #nextTimer}, without cancelled timers and those of {@link MachineDeadline#pacing}.
+     */
+    protected final @Nullable ShardTimer nextUnpacedTimer() {
+        skipCancelledTimers();
+        ShardTimer next = timers.peek();
+        return next == null || !next.paces
+                ? next
+                : timers.stream()
+                        .filter(timer -> !timer.paces && !timer.isCancelled())
+                        .min(Comparator.naturalOrder())
+                        .orElse(null);
     }
 
     private void submit(boolean followed) {

@@ -9,6 +9,9 @@ public final class ShardTimer implements Comparable<ShardTimer> {
     private final Runnable whenCancelled;
     private @Nullable Runnable action;
 
+    /** It spreads work over time, so a virtual clock must not hurry to it. */
+    boolean paces;
+
     ShardTimer(long dueNanos, long order, Runnable action, Runnable whenCancelled) {
         this.dueNanos = dueNanos;
         this.order = order;

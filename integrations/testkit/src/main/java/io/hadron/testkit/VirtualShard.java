@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * virtual clock.
  *
  * <p>The clock stands still, with one exception: it goes on to a timer that is due within {@link
- * #NEAR_MS}. The drivers use such timers to batch their work.
+ * #NEAR_MS}. The drivers use such timers to batch their work. The timers of limits are left out.
  */
 final class VirtualShard extends Shard implements AutoCloseable {
     static final long NEAR_MS = 50;
@@ -104,7 +104,7 @@ final class VirtualShard extends Shard implements AutoCloseable {
     }
 
     private boolean fireNear() {
-        ShardTimer next = nextTimer();
+        ShardTimer next = nextUnpacedTimer();
         boolean near =
                 next != null && next.dueNanos() - nanos <= TimeUnit.MILLISECONDS.toNanos(NEAR_MS);
         if (next != null && near) {

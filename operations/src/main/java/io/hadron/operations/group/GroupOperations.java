@@ -58,7 +58,8 @@ public final class GroupOperations {
         List<String> notes = new ArrayList<>();
         for (GroupInfo.Partition partition : group.partitions()) {
             String problem = all.readProblems().get(partition);
-            if (problem != null) {
+            // All partitions give the same cause for a limit.
+            if (problem != null && !notes.contains(subject + problem)) {
                 notes.add(subject + problem);
             }
         }
