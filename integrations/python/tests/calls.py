@@ -69,6 +69,8 @@ def call(command: str, target: str, text: str) -> object:
             task = Task.of(Event({"n": 1}, key=target), inputs={"a.one": text, "a.many": [2, 3]})
             parts = task.root.key, task.root.json()["n"], task.inputs["a.one"].text(), len(task.input_lists["a.many"])
             return " ".join(map(str, [*parts, Message.of(text, attempt=4).attempt, task.stopping, app.alive])).lower()
+        case "round":
+            return f"{Task.of(text).round} {Task.of(text, round=int(target)).round}"
         case "unfit":
             return app.publish(target, {"total": float("nan")} if text == "nan" else OSError(text))
         case "misspell":

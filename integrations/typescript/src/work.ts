@@ -15,6 +15,7 @@ export interface TaskParts {
   index?: number;
   cause?: wire.TaskLineCause;
   attempt?: number;
+  round?: number;
   declaredOutputs?: wire.TaskLineOutput[];
 }
 
@@ -66,7 +67,9 @@ export class Task {
   readonly declaredOutputs: wire.TaskLineOutput[];
   /** Counts from 1. */
   readonly attempt: number;
-  /** The same in all attempts. Give it to other systems. */
+  /** The round of the stage's loop, from 1. It is 1 outside any loop, and from an older node. */
+  readonly round: number;
+  /** The same in all attempts of a round. Give it to other systems. */
   readonly idempotencyKey: string;
   /** The event that has started the instance. */
   readonly root: StoredRecord;
@@ -87,12 +90,14 @@ export class Task {
 
   /** Makes a task from a value or an event, for a unit test of a handler. */
   static of(root: unknown, parts: TaskParts = {}): Task {
-    checkNames(parts, 'inputs', 'item', 'index', 'cause', 'attempt', 'declaredOutputs');
-    const { inputs = {}, item, index = 0, cause, attempt = 1, declaredOutputs = [] } = parts;
+    checkNames(parts, 'inputs', 'item', 'index', 'cause', 'attempt', 'round', 'declaredOutputs');
+    const { inputs = {}, item, index = 0, cause, attempt = 1, round = 1, declaredOutputs = [] } = parts;
+    if (!Number.isInteger(round) || round < 1) throw new RangeError(`round is no whole number from 1: ${round}`);
     const data = {
       ...{ pipeline: 'default/test', stage: 'test', instance: '0/0', ticket: '', cancelling: false, attempt, cause },
       ...(item === undefined ? {} : { item: madeUp(item), index }),
       revision: 1,
+      round,
       declaredOutputs,
       idempotencyKey: randomUUID(),
       deadline: new Date().toISOString(),
@@ -109,7 +114,7 @@ export class Task {
     this.pipeline = data.pipeline;
     this.stage = data.stage;
     this.instance = data.instance;
-    ({ revision: this.revision = 0, declaredOutputs: this.declaredOutputs = [] } = data);
+    ({ revision: this.revision = 0, round: this.round = 1, declaredOutputs: this.declaredOutputs = [] } = data);
     this.attempt = data.attempt;
     this.idempotencyKey = data.idempotencyKey;
     this.root = new StoredRecord(data.root);

@@ -56,6 +56,8 @@ async function call(command = '', target = '', text = '') {
       const parts = [task.root.key, n, task.inputs['a.one']?.text(), task.inputLists['a.many']?.length];
       return [...parts, Message.of(text, 4).attempt, task.stopping.aborted, app.alive].join(' ');
     }
+    case 'round':
+      return `${Task.of(text).round} ${Task.of(text, { round: Number(target) }).round}`;
     case 'unfit':
       if (text === 'date') return app.publish(target, { at: new Date('tomorrow') });
       return app.publish(target, text === 'nan' ? { total: NaN } : new Error(text));

@@ -82,8 +82,10 @@ class Task(Work):
         """The revision of the pipeline's document that the instance runs; 0 from an older node."""
         self.declared_outputs = {each["name"]: _declared(each) for each in data.get("declaredOutputs", ())}
         """The outputs that this revision expects, by name."""
+        self.round = data.get("round", 1)
+        """The round of the stage's loop, from 1. It is 1 outside any loop, and from an older node."""
         self.idempotency_key = data["idempotencyKey"]
-        """The same in all attempts. Give it to other systems."""
+        """The same in all attempts of a round. Give it to other systems."""
         self.root = Record(data["root"])
         """The event that has started the instance."""
         inputs = data["inputs"].items()
@@ -113,9 +115,12 @@ class Task(Work):
         index: int = 0,
         cause: Cause | None = None,
         attempt: int = 1,
+        round: int = 1,
         declared_outputs: Iterable[Output] = (),
     ) -> Self:
         """Makes a task from values or events, for a unit test of a handler. A list among the inputs is a `many`."""
+        if round < 1:
+            raise ValueError(f"round is below 1: {round}")
         dump = value_to_json(None)
         data: Any = {"pipeline": "default/test", "stage": "test", "instance": "0/0", "ticket": "", "cancelling": False}
         data |= {"attempt": attempt, "idempotencyKey": uuid4().hex, "deadline": datetime.now(UTC).isoformat()}
@@ -127,6 +132,7 @@ class Task(Work):
         if item is not None:
             data |= {"item": made_up(item, dump), "index": index}
         task = cls(data, dump)
+        task.round = round
         task.cause = cause
         task.declared_outputs = {each.name: each for each in declared_outputs}
         return task

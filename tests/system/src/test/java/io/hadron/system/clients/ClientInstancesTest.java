@@ -104,9 +104,12 @@ class ClientInstancesTest {
 
     @TestFactory
     Stream<DynamicTest> aUnitTestMakesItsOwnWork() {
-        return both(scene ->
-                assertThat(scene.start("calls", "100").ask("unit", "k", "v"))
-                        .isEqualTo("k 1 v 2 4 false false"));
+        return both(scene -> {
+            Program calls = scene.start("calls", "100");
+            assertThat(calls.ask("unit", "k", "v")).isEqualTo("k 1 v 2 4 false false");
+            assertThat(calls.ask("round", "3", "v")).isEqualTo("1 3");
+            assertThat(calls.ask("round", "0", "v")).isEqualTo("refused");
+        });
     }
 
     @Test

@@ -99,6 +99,7 @@ class PipelinesTest {
                         "revision",
                         "declaredOutputs",
                         "attempt",
+                        "round",
                         "idempotencyKey",
                         "deadline",
                         "cancelling",
