@@ -22,6 +22,7 @@ const LISTS = new Map([
   ['unknown-outcome', '/pipelines'],
   ['unclaimed-events', '/pipelines'],
   ['evaded-unique', '/pipelines'],
+  ['old-revision', '/pipelines'],
   ['no-worker', '/pipelines'],
   ['stuck-schedule', '/schedules'],
   ['skipped-times', '/schedules'],

@@ -1,5 +1,6 @@
 // Reads from a pipeline's document how its stages follow each other.
 
+import { count, plural } from '../../kit/format.js';
 import { visible } from '../../kit/text.js';
 
 /**
@@ -16,8 +17,10 @@ export const EDGE_KINDS = [
   { name: 'uses', sign: '+', meaning: 'in any case, with the output if it is there' },
   { name: 'late', sign: 't', meaning: 'only if the time limit passes' },
   { name: 'cancel', sign: '×', meaning: 'when an event cancels the instance' },
+  { name: 'again', sign: '↺', meaning: 'back for the next round' },
 ];
 const [OPTIONAL, EACH, JOIN, RESCUE, USES, LATE, CANCEL] = EDGE_KINDS;
+export const AGAIN = EDGE_KINDS[7];
 
 /** The vertex of `cancelOn`. No stage can have this name. */
 export const CANCEL_ON = '(cancel)';
@@ -26,14 +29,22 @@ export const CANCEL_ON = '(cancel)';
 export const ownerOf = (output) => output.split('.')[0];
 
 /** @param {StageSpec} stage */
-const needsOf = ({ dependencies = [], each }) => dependencies.concat(each ?? []);
+const needsOf = (stage) => [...new Set((stage.dependencies ?? []).concat(stage.each ?? [], stage.with ?? []))];
 
 /** @param {PipelineSpec} spec @param {string} name */
 export const stageIn = (spec, name) => spec.stages.find((stage) => stage.name === name);
 
-/** @param {StageSpec} stage */
-export const sourcesOf = (stage) =>
-  needsOf(stage).concat(stage.uses ?? []).map(ownerOf).concat(stage.after ?? [], stage.onFailure ?? []);
+/**
+ * Returns the stages that come before a stage in the same round, so the result never forms a ring.
+ * @param {PipelineSpec} spec
+ * @param {StageSpec} stage
+ */
+export function sourcesOf(spec, stage) {
+  // Only a loop's own stages may use the output that repeats it, and they get it from the round before.
+  const backward = spec.stages.flatMap(({ name, repeat }) => (repeat ? `${name}.${repeat.with}` : []));
+  const uses = stage.uses?.filter((output) => !backward.includes(output)) ?? [];
+  return needsOf(stage).concat(uses).map(ownerOf).concat(stage.after ?? [], stage.onFailure ?? []);
+}
 
 /** @param {StageSpec} [stage] */
 export const continuesOnTimeout = (stage) => stage?.await?.onTimeout === 'continue';
@@ -73,8 +84,20 @@ export function conditionOf(spec, stage) {
     stage.onFailure?.length && `if ${stage.onFailure.join(' or ')} fails`,
     stage.each && `for each of ${stage.each}`,
     ...optionalNeeds(spec, stage).map((need) => `if ${need}`),
+    stage.limit && `at most ${limitText(stage.limit)}`,
   ].filter(Boolean).join(', ');
 }
+
+/** @param {NonNullable<StageSpec['limit']>} limit */
+export function limitText({ rate, per = '1s', inFlight }) {
+  return [
+    rate && `${count(rate)}${per === '1s' ? '/s' : ` in ${per}`}`,
+    inFlight && `${count(inFlight)} in flight`,
+  ].filter(Boolean).join(', ');
+}
+
+/** @param {NonNullable<StageSpec['repeat']>} repeat */
+export const roundsText = ({ max }) => `up to ${plural(max, 'round')}`;
 
 /** @param {NonNullable<StageSpec['await']>} wait */
 export function waitText({ types = [], timeout }) {

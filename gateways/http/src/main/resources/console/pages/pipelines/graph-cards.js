@@ -4,7 +4,7 @@ import { Icon } from '../../kit/icon.js';
 import { objectHref } from '../../kit/router.js';
 import { visible } from '../../kit/text.js';
 import { conditionOf, stageIn, waitText } from './flow.js';
-import { instancesHref, lacksWorker, lookOf, stageState } from './model.js';
+import { instancesHref, lacksWorker, lookOf, needsWorker, stageState } from './model.js';
 import { formatRate } from './rates.js';
 
 /** @import { PipelineSpec, PipelineStatus, StageFigures } from 'hadron-api' */
@@ -58,36 +58,47 @@ export function CancelCard({ pipeline, types }) {
   `;
 }
 
+/** @param {{pipeline: PipelineStatus, name: string}} props a call stays in its namespace */
+export function CalledPipeline({ pipeline, name }) {
+  return html`<a href=${objectHref('Pipeline', `${pipeline.namespace}/${name}`)}>${name}</a>`;
+}
+
 /**
  * @param {{stage: StageFigures, pipeline: PipelineStatus, spec: PipelineSpec, rate?: number,
  *   selected: boolean, onClick: () => void}} props
  */
 export function StageCard({ stage, pipeline, spec, rate, selected, onClick }) {
-  const { name, wait, parked, workers, oldestMs } = stage;
+  const { name, wait, call, parked, workers, oldestMs, heldBack } = stage;
+  const worked = needsWorker(stage);
   const declared = stageIn(spec, name);
   const condition = declared && conditionOf(spec, declared);
   const { tone, icon } = lookOf(stageState(stage, pipeline));
   const starved = lacksWorker(stage);
   const troubled = parked > 0 || starved;
   const counts = [
-    { label: wait ? 'waiting' : 'ready', value: stage.waiting + stage.awaiting, tone: starved && 'warning' },
-    wait ? { label: 'done', value: stage.done } : { label: 'running', value: stage.inFlight },
+    { label: worked ? 'ready' : 'waiting', value: stage.waiting + stage.awaiting, tone: starved && 'warning' },
+    worked ? { label: 'running', value: stage.inFlight } : { label: 'done', value: stage.done },
     { label: 'parked', value: parked, tone: 'bad' },
   ];
-  // A wait has no worker, and is old by design.
+  // A wait or a call has no worker. It is old by design, as is a task that is held back.
   const caption = [
     !declared && 'removed',
     declared?.await && waitText(declared.await),
-    !wait && (workers.length > 0 ? plural(workers.length, 'worker') : 'no worker'),
-    !wait && oldestMs >= NOTABLE_WAIT_MS && `oldest ${duration(oldestMs)}`,
+    declared?.call && `calls ${declared.call}`,
+    heldBack > 0 && `${compact(heldBack)} held back`,
+    worked && (workers.length > 0 ? plural(workers.length, 'worker') : 'no worker'),
+    worked && !heldBack && oldestMs >= NOTABLE_WAIT_MS && `oldest ${duration(oldestMs)}`,
   ].filter(Boolean).join(' · ');
+  const ownIcon = call ? 'workflow' : wait && 'clock';
   return html`
     ${condition && html`<p class="graph-condition truncate" title=${condition}>${condition}</p>`}
     <button type="button" aria-pressed=${selected} onClick=${onClick}
-      class=${classes('graph-card', tone, wait && 'wait', declared?.each && 'each', troubled && 'troubled')}>
-      <${Head} icon=${wait && tone === 'neutral' ? 'clock' : icon} name=${name} rate=${rate} />
+      class=${classes('graph-card', tone, !worked && 'wait', declared?.each && 'each', troubled && 'troubled')}>
+      <${Head} icon=${ownIcon && tone === 'neutral' ? ownIcon : icon} name=${name} rate=${rate} />
       ${counts.map((each) => html`<${Count} ...${each} />`)}
     </button>
-    <p class=${classes('graph-caption truncate', starved && 'warning toned')} title=${caption}>${caption}</p>
+    <p class=${classes('graph-caption truncate', starved && 'warning toned')} title=${caption}>
+      ${declared?.call ? html`calls <${CalledPipeline} pipeline=${pipeline} name=${declared.call} />` : caption}
+    </p>
   `;
 }

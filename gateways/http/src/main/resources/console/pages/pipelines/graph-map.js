@@ -44,7 +44,7 @@ function useVisiblePart(viewport, layout) {
 export function GraphMap({ layout, pipeline, viewport }) {
   const part = useVisiblePart(viewport, layout);
   if (!(part.width < 1 || part.height < 1)) return null;
-  const { width, height, cards, edges } = layout;
+  const { width, height, cards, edges, waysBack } = layout;
   const scale = Math.min(LARGEST.scale, LARGEST.width / width, LARGEST.height / height);
   const tones = new Map(pipeline.stages.map((stage) => [stage.name, lookOf(stageState(stage, pipeline)).tone]));
 
@@ -66,7 +66,7 @@ export function GraphMap({ layout, pipeline, viewport }) {
         height=${Math.max(20, height * scale)} onPointerDown=${drag} onPointerMove=${drag}>
         <rect class="graph-map-part" x=${part.x * width} y=${part.y * height} rx="24"
           width=${part.width * width} height=${part.height * height} />
-        <path d=${edges.map(({ path }) => path).join('')} />
+        <path d=${[...edges, ...waysBack].map(({ path }) => path).join('')} />
         ${cards.map(({ name, x, y }) => html`<rect class=${tones.get(name)} x=${x} y=${y} rx="16" ...${CARD} />`)}
       </svg>
     </div>

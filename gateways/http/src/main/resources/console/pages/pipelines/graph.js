@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { classes, html } from '../../kit/html.js';
-import { CANCEL_ON, EDGE_KINDS, kindOf, sourcesOf, stageIn } from './flow.js';
+import { AGAIN, CANCEL_ON, EDGE_KINDS, kindOf, roundsText, sourcesOf, stageIn } from './flow.js';
 import { CancelCard, InputCard, StageCard } from './graph-cards.js';
 import { GraphMap } from './graph-map.js';
 import { CARD, layOut } from './layout.js';
@@ -24,8 +24,9 @@ const CAPTION = 20;
 function verticesOf(pipeline, spec) {
   const cancel = spec.cancelOn?.length ? [CANCEL_ON] : [];
   const declared = spec.stages.map((stage) => {
-    const sources = sourcesOf(stage).concat(stage.onFailure?.length ? cancel : []);
-    return { name: stage.name, after: sources.length > 0 ? sources : [INPUT] };
+    const sources = sourcesOf(spec, stage).concat(stage.onFailure?.length ? cancel : []);
+    const backTo = stage.repeat && (stage.repeat.from ?? stage.name);
+    return { name: stage.name, after: sources.length > 0 ? sources : [INPUT], backTo };
   });
   const removed = pipeline.stages.filter((stage) => !declared.some(({ name }) => name === stage.name));
   return [
@@ -82,6 +83,17 @@ function Sign({ kind, x, y }) {
   `;
 }
 
+/** @param {{repeat: import('./model.js').StageSpec['repeat'], x: number, y: number}} props */
+function Rounds({ repeat, x, y }) {
+  return repeat && html`
+    <foreignObject x=${x - CARD.width / 2} y=${y - 8} width=${CARD.width} height="16">
+      <p class="graph-caption graph-rounds" title="The output ${repeat.with} begins the next round">
+        ${AGAIN.sign} ${roundsText(repeat)}
+      </p>
+    </foreignObject>
+  `;
+}
+
 /** @param {{kinds: typeof EDGE_KINDS}} props */
 function Legend({ kinds }) {
   return kinds.length > 0 && html`
@@ -110,6 +122,8 @@ export function Graph({ pipeline, spec, rates, selected, onSelect }) {
   const layout = useMemo(() => layOut(JSON.parse(shape), room), [shape, room]);
   const { width, height, cards } = layout;
   const edges = layout.edges.map((edge) => ({ ...edge, kind: kindOf(spec, edge) }));
+  const waysBack = layout.waysBack.map((edge) => ({ ...edge, kind: AGAIN }));
+  const lines = [...edges, ...waysBack];
   const [pointed, setPointed] = useState('');
   useReveal(viewport, selected);
 
@@ -128,9 +142,9 @@ export function Graph({ pipeline, spec, rates, selected, onSelect }) {
 
   /** @param {typeof edges[number]} edge */
   function curve({ from, to, path, kind }) {
-    // Most instances pass a conditional stage by, so its own rate decides. No rate tells which stage has failed.
+    // Most instances pass a conditional stage by, so its own rate decides. No rate tells of failures or rounds.
     const conditional = ['optional', 'late'].includes(kind?.name ?? '') || stageIn(spec, to)?.onFailure?.length;
-    const measured = !['rescue', 'cancel'].includes(kind?.name ?? '');
+    const measured = !['rescue', 'cancel', 'again'].includes(kind?.name ?? '');
     const flowing = !pipeline.paused && measured && Boolean(rates.get(conditional ? to : from));
     const focus = pointed || selected;
     const emphasis = focus && (focus === from || focus === to ? 'near' : 'far');
@@ -147,7 +161,8 @@ export function Graph({ pipeline, spec, rates, selected, onSelect }) {
       <div class="graph-viewport" ref=${viewport}>
         <svg role="group" aria-label="Stages" viewBox=${`0 0 ${width} ${height}`}
           style=${{ minWidth: `${width * SMALLEST_SCALE}px`, maxWidth: `${width}px` }}>
-          ${edges.map(curve)}
+          ${lines.map(curve)}
+          ${waysBack.map(({ from, x, y }) => html`<${Rounds} repeat=${stageIn(spec, from)?.repeat} x=${x} y=${y} />`)}
           ${edges.map((edge) => edge.kind && html`<${Sign} ...${edge} />`)}
           ${cards.map(({ name, x, y }) => html`
             <g key=${name} transform=${`translate(${x} ${y})`}
@@ -163,7 +178,7 @@ export function Graph({ pipeline, spec, rates, selected, onSelect }) {
         </svg>
       </div>
       <${GraphMap} layout=${layout} pipeline=${pipeline} viewport=${viewport} />
-      <${Legend} kinds=${EDGE_KINDS.filter((kind) => edges.some((edge) => edge.kind === kind))} />
+      <${Legend} kinds=${EDGE_KINDS.filter((kind) => lines.some((edge) => edge.kind === kind))} />
     </div>
   `;
 }

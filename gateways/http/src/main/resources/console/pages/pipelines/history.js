@@ -4,6 +4,7 @@ import { Icon } from '../../kit/icon.js';
 import { href, hrefWith, objectHref } from '../../kit/router.js';
 import { Text } from '../../kit/text.js';
 import { formatTime, Time, useZone } from '../../kit/time.js';
+import { InstanceLink } from './calls.js';
 import { lookOf } from './model.js';
 
 /**
@@ -21,18 +22,24 @@ function words(step, instance) {
   const stage = instance.stages.find(({ name }) => name === step.stage);
   const took = duration(step.tookMs);
   switch (kind) {
-    case 'STARTED': return 'Started';
+    case 'STARTED':
+      return instance.caller ? html`Called by <${InstanceLink} link=${instance.caller} />` : 'Started';
     case 'DONE':
       if (attempt === 0 && stage?.awaits.length) return `waited ${took}`;
       if (stage?.items != null) return `all items done in ${took}`;
+      if (stage?.calls) return `its child was done after ${took}`;
       return `done in ${took}${attempt > 1 ? `, at attempt ${attempt}` : ''}`;
-    case 'FAILED': return `${attempt === 0 ? 'wait' : `attempt ${attempt}`} failed after ${took}`;
+    case 'FAILED':
+      if (stage?.calls) return `the call failed after ${took}`;
+      return `${attempt === 0 ? 'wait' : `attempt ${attempt}`} failed after ${took}`;
     case 'INTERRUPTED': return `attempt ${attempt} was interrupted, and does not count`;
     case 'POSTPONED': return `postponed${attempt > 1 ? `, ${count(attempt)} times so far` : ''}`;
     case 'DROPPED': return html`dropped <${Text} mono value=${text} />, which only a newer revision declares`;
     case 'LATE_RESULT': return 'a result came too late; the stage will not be compensated';
     case 'REDRIVEN': return 'redriven from the dead letters, with the same idempotency keys';
     case 'RECEIVED': return 'event received';
+    case 'ROUND': return `began round ${count(attempt)}`;
+    case 'IGNORED': return step.stage ? 'stays with its revision' : 'event ignored';
     case 'GIVEN_UP': return 'given up';
     case 'COMPENSATING': return 'cancellation with compensation ordered';
     case 'REVISED': return `moved to revision ${text}`;

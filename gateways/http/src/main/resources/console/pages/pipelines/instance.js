@@ -1,6 +1,6 @@
 import { path } from '../../kit/api.js';
 import { Await } from '../../kit/empty.js';
-import { duration, sentence } from '../../kit/format.js';
+import { count, duration, sentence } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { Notes } from '../../kit/notes.js';
 import { Card, Facts, Page } from '../../kit/page.js';
@@ -10,8 +10,9 @@ import { href, objectHref } from '../../kit/router.js';
 import { Text } from '../../kit/text.js';
 import { Time } from '../../kit/time.js';
 import { ValueView } from '../../kit/value-view.js';
+import { callingTask, Calls, InstanceLink } from './calls.js';
 import { History } from './history.js';
-import { Badge, openMs, stateOf } from './model.js';
+import { Badge, openMs, roundOf, stateOf } from './model.js';
 import { Cancel, Rerun } from './orders.js';
 import { Timeline } from './timeline.js';
 import { ROOT, StepValues, useValues, ValueBody } from './values.js';
@@ -44,7 +45,7 @@ function EventValue({ input, id }) {
 
 /** @param {{instance: InstanceHistory, pipeline?: PipelineStatus, values: import('./values.js').LoadedValues}} props */
 function EventCard({ instance, pipeline, values }) {
-  const { id, key, type, eventId, started, ended, revision } = instance;
+  const { id, key, type, eventId, started, ended, revision, deadline, cancelling } = instance;
   const input = pipeline?.input;
   const message = input && objectHref('Stream', input, { message: id });
   const newest = pipeline?.revision ?? revision;
@@ -59,6 +60,7 @@ function EventCard({ instance, pipeline, values }) {
         input && ['Message', html`<a class="mono" href=${message}>${input}/${id}</a>`],
         ['Started', html`<${Time} value=${started} />`],
         [ended ? 'Took' : 'Open for', duration(openMs(instance))],
+        deadline && !ended && !cancelling && ['Deadline', html`<${Time} value=${deadline} />`],
         newest !== revision && ['Revision', `${revision}; the pipeline has ${newest}`],
       ]} />
       ${root?.record
@@ -80,9 +82,14 @@ export default function InstancePage({ namespace, name, partition, offset }) {
   const label = `Instance ${partition}/${offset}`;
   if (!instance) return html`<${Page} title=${label}><${Await} of=${loaded} /><//>`;
 
-  const subtitle = html`
-    ${label} of <a href=${objectHref('Pipeline', instance.pipeline)}>${instance.pipeline}</a>
-    ${instance.run > 1 && `, run ${instance.run}`}`;
+  const { run, caller } = instance;
+  const round = roundOf(instance);
+  const subtitle = [
+    html`${label} of <a href=${objectHref('Pipeline', instance.pipeline)}>${instance.pipeline}</a>`,
+    run > 1 && `, run ${run}`,
+    round && `, round ${count(round)}`,
+    caller && html`, called by <${InstanceLink} link=${caller} /> at ${callingTask(caller)}`,
+  ];
   return html`
     <${Page} title=${html`<${Text} value=${instance.key || instance.id} max=${80} />`} subtitle=${subtitle}
       state=${html`<${Badge} state=${stateOf(instance, pipeline)} />`}
@@ -91,6 +98,7 @@ export default function InstancePage({ namespace, name, partition, offset }) {
         <${Verdict} instance=${instance} pipeline=${pipeline} spec=${spec} root=${rootOf(values)?.record} />`}<//>
       ${!instance.ended && html`<${Notes} notes=${pipeline?.problems.map(sentence)} />`}
       <${Card} flush title="Attempts"><${Timeline} instance=${instance} /><//>
+      <${Calls} instance=${instance} />
       ${readable && html`<${StepValues} instance=${instance} loaded=${values} />`}
       <div class="instance-columns">
         <${Card} flush title="History"><${History} instance=${instance} /><//>

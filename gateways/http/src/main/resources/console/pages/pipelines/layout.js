@@ -1,5 +1,5 @@
 // Places a graph without rings in columns by depth. An edge that skips columns gets a slot of its
-// own in each of them, so it never passes behind a card.
+// own in each of them, so it never passes behind a card. The way back of a loop is added afterwards.
 
 export const CARD = { width: 180, height: 72 };
 const COLUMN_GAP = { least: 48, most: 112 };
@@ -7,11 +7,14 @@ const CARD_ROOM = 116;
 const LANE_ROOM = 32;
 const MARGIN = 24;
 const SWEEPS = 8;
+/** A way back leaves and enters its cards beside their ports, and turns before the signs of other edges. */
+const WAY_BACK = { room: 24, besidePort: 18, turn: 14, radius: 6 };
 
-/** @typedef {{name: string, after: string[]}} Vertex */
+/** @typedef {{name: string, after: string[], backTo?: string}} Vertex */
 /** @typedef {{column: number, room: number, y: number, left: Slot[], right: Slot[]}} Slot */
 /** @typedef {{from: string, to: string, path: string, x: number, y: number}} Edge with the place of its sign */
-/** @typedef {{width: number, height: number, cards: {name: string, x: number, y: number}[], edges: Edge[]}} Layout */
+/** @typedef {{name: string, x: number, y: number}} Card */
+/** @typedef {{width: number, height: number, cards: Card[], edges: Edge[], waysBack: Edge[]}} Layout */
 
 /** @param {number[]} values */
 const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
@@ -126,6 +129,46 @@ function lineThrough(slots, gap) {
 }
 
 /**
+ * Takes the nearest height, above or below the ends of a loop, that is free in all its columns.
+ * @param {Slot[][]} columns
+ * @param {Slot} first
+ * @param {Slot} last
+ */
+function reserveWayBack(columns, first, last) {
+  const { room } = WAY_BACK;
+  const spanned = columns.slice(first.column, last.column + 1);
+  const taken = spanned.flat();
+  /** @param {number} y */
+  const isFree = (y) => taken.every((slot) => Math.abs(slot.y - y) >= (slot.room + room) / 2);
+  /** @param {number} y */
+  const detour = (y) => Math.abs(y - first.y) + Math.abs(y - last.y);
+  const [y] = [-1, 1].flatMap((side) => taken.map((slot) => slot.y + side * (slot.room + room) / 2))
+    .filter(isFree)
+    .sort((a, b) => detour(a) - detour(b));
+  const lane = spanned.map((_, index) => ({ column: first.column + index, room, y, left: [], right: [] }));
+  for (const slot of lane) columns[slot.column].push(slot);
+  return lane[0];
+}
+
+/** @param {{first: Slot, last: Slot, lane: Slot}} loop @param {number} gap */
+function lineBack({ first, last, lane }, gap) {
+  const { besidePort, turn, radius } = WAY_BACK;
+  const [left, right] = [leftOf(first.column, gap), leftOf(last.column, gap) + CARD.width];
+  const [out, back] = [last, first].map(({ y }) => Math.sign(lane.y - y));
+  const [start, end] = [last.y + out * besidePort, first.y + back * besidePort];
+  /** @type {(across: number, down: number) => string} */
+  const intoColumn = (across, down) => `q${across * radius} 0 ${across * radius} ${down * radius}`;
+  /** @type {(across: number, down: number) => string} */
+  const intoRow = (across, down) => `q0 ${down * radius} ${across * radius} ${down * radius}`;
+  const path = [
+    `M${right} ${start}h${turn - radius}${intoColumn(1, out)}V${lane.y - out * radius}${intoRow(-1, out)}`,
+    `H${left - turn + radius}${intoColumn(-1, -back)}V${end + back * radius}${intoRow(1, -back)}H${left}`,
+    'm-6 -4l5 4l-5 4',
+  ].join('');
+  return { path, x: (left + right) / 2, y: lane.y };
+}
+
+/**
  * @param {Vertex[]} vertices
  * @param {number} width the columns spread to fill it
  * @returns {Layout} with the cards in reading order
@@ -137,6 +180,12 @@ export function layOut(vertices, width) {
     for (const column of [...columns].reverse()) align(column, 'right');
     for (const column of columns) align(column, 'left');
   }
+
+  const slotOf = new Map(cards.map(({ name, slot }) => [name, slot]));
+  const loops = vertices.flatMap(({ name, backTo = '' }) => {
+    const [first, last] = [slotOf.get(backTo), slotOf.get(name)];
+    return first && last ? { from: name, to: backTo, first, last, lane: reserveWayBack(columns, first, last) } : [];
+  });
 
   const spare = Math.floor(width / columns.length) - CARD.width;
   const gap = Math.min(Math.max(spare, COLUMN_GAP.least), COLUMN_GAP.most);
@@ -150,5 +199,6 @@ export function layOut(vertices, width) {
       .map(({ name, slot }) => ({ name, x: leftOf(slot.column, gap), y: slot.y - CARD.height / 2 }))
       .sort((a, b) => a.x - b.x || a.y - b.y),
     edges: routes.map(({ from, to, slots: route }) => ({ from, to, ...lineThrough(route, gap) })),
+    waysBack: loops.map((loop) => ({ from: loop.from, to: loop.to, ...lineBack(loop, gap) })),
   };
 }

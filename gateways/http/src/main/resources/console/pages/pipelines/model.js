@@ -28,7 +28,9 @@ const LOOKS = {
   DROPPED: { tone: 'warning', icon: 'skip-forward', word: 'Dropped' },
   FAILED: { tone: 'bad', icon: 'circle-x', word: 'Failed' },
   GIVEN_UP: { tone: 'bad', icon: 'undo-2', word: 'Given up' },
+  HELD_BACK: { tone: 'neutral', icon: 'gauge', word: 'Held back' },
   IDLE: { tone: 'neutral', icon: 'circle-dashed', word: 'Idle' },
+  IGNORED: { tone: 'warning', icon: 'skip-forward', word: 'Ignored' },
   INCOMPLETE: { tone: 'warning', icon: 'triangle-alert', word: 'Incomplete' },
   INTERRUPTED: { tone: 'neutral', icon: 'unplug', word: 'Interrupted' },
   LATE_RESULT: { tone: 'warning', icon: 'hourglass', word: 'Late result' },
@@ -46,6 +48,7 @@ const LOOKS = {
   RESOLVED: { tone: 'accent', icon: 'check', word: 'Resolved' },
   RETRIED: { tone: 'accent', icon: 'rotate-ccw', word: 'Retried' },
   REVISED: { tone: 'accent', icon: 'pencil', word: 'Revised' },
+  ROUND: { tone: 'accent', icon: 'repeat', word: 'Round' },
   RUNNING: { tone: 'accent', icon: 'circle-play', word: 'Running' },
   SKIPPED: { tone: 'neutral', icon: 'skip-forward', word: 'Skipped' },
   STOPPED: { tone: 'neutral', icon: 'ban', word: 'Stopped' },
@@ -65,7 +68,10 @@ export function Badge({ state, children }) {
 }
 
 /** @param {StageFigures} stage */
-export const lacksWorker = (stage) => !stage.wait && stage.workers.length === 0 && stage.waiting > 0;
+export const needsWorker = (stage) => !stage.wait && !stage.call;
+
+/** @param {StageFigures} stage */
+export const lacksWorker = (stage) => needsWorker(stage) && stage.workers.length === 0 && stage.waiting > 0;
 
 /**
  * @param {StageFigures} stage
@@ -77,6 +83,7 @@ export function stageState(stage, pipeline) {
   if (pipeline.unanswered.length > 0) return 'INCOMPLETE';
   if (pipeline.paused) return 'PAUSED';
   if (lacksWorker(stage)) return 'NO_WORKER';
+  if (stage.heldBack > 0) return 'HELD_BACK';
   if (stage.awaiting > 0) return 'WAITING';
   return stage.workers.length > 0 ? 'ACTIVE' : 'IDLE';
 }
@@ -87,7 +94,7 @@ export function pipelineState(pipeline) {
   if (pipeline.paused) return 'PAUSED';
   if (pipeline.problems.length > 0) return 'BLOCKED';
   const states = pipeline.stages.map((stage) => stageState(stage, pipeline));
-  return ['NO_WORKER', 'PARKED', 'ACTIVE', 'WAITING'].find((state) => states.includes(state)) ?? 'IDLE';
+  return ['NO_WORKER', 'PARKED', 'HELD_BACK', 'ACTIVE', 'WAITING'].find((state) => states.includes(state)) ?? 'IDLE';
 }
 
 /** @param {{pipeline: PipelineStatus}} props */
@@ -124,7 +131,20 @@ export const canOnlyBeCancelled = (instance) =>
   instance.timeline.some((step) => step.kind === 'PARKED' && step.cause === 'EVENT_NOT_KEPT');
 
 /** @param {InstanceStage} stage a waiting one */
-export const awaited = ({ awaits }) => (awaits.length > 0 ? `waits for ${visible(awaits.join(' or '))}` : 'sleeps');
+export function awaited({ awaits, calls }) {
+  if (calls) return `waits for ${calls}`;
+  return awaits.length > 0 ? `waits for ${visible(awaits.join(' or '))}` : 'sleeps';
+}
+
+/** @param {InstanceStage} stage the broker explains a ready stage only if its limit is the obstacle */
+export const isHeldBack = ({ state, detail }) => state === 'READY' && detail !== '';
+
+/**
+ * Returns the round of the loop in which an open instance stands.
+ * @param {InstanceHistory} instance
+ */
+export const roundOf = ({ at, stages }) =>
+  stages.find(({ name, round }) => round && at.split(',').includes(name))?.round;
 
 /** @param {InstanceRow} instance */
 export const openMs = ({ started, ended, ageMs }) => (ended ? Date.parse(ended) - Date.parse(started) : ageMs);
@@ -140,7 +160,8 @@ export function stateOf(instance, pipeline) {
   if (state !== 'RUNNING' || stages.some((stage) => stage.state === 'RUNNING')) return state;
   if (pipeline?.paused) return 'PAUSED';
   const starved = pipeline?.stages.filter(lacksWorker).map(({ name }) => name);
-  return stages.some((stage) => stage.state === 'READY' && starved?.includes(stage.name)) ? 'NO_WORKER' : 'READY';
+  if (stages.some((stage) => stage.state === 'READY' && starved?.includes(stage.name))) return 'NO_WORKER';
+  return stages.some(isHeldBack) ? 'HELD_BACK' : 'READY';
 }
 
 /**

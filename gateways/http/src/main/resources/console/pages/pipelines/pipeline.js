@@ -15,7 +15,7 @@ import { StartInstance } from './events.js';
 import { Failures } from './failures.js';
 import { Graph } from './graph.js';
 import { Instances } from './instances.js';
-import { instancesHref, nameOf, PipelineBadge } from './model.js';
+import { instancesHref, nameOf, needsWorker, PipelineBadge } from './model.js';
 import { PauseOrResume } from './orders.js';
 import { DONE, formatRate, rateMeter } from './rates.js';
 import { selectStage, StageDetails, StageTable } from './stages.js';
@@ -55,7 +55,7 @@ function KeyFigures({ pipeline, spec, rate }) {
       <${Figure} label="Throughput" value=${formatRate(rate)} unit="/s" />
       <${Figure} label="Open" value=${count(open)} href=${instancesHref('open')}
         hint=${duplicates > 0 && `${plural(duplicates, 'duplicate')} ignored`} />
-      ${pipeline.stages.some((stage) => stage.wait) && html`<${Figure} label="Waiting" value=${count(waiting)} />`}
+      ${!pipeline.stages.every(needsWorker) && html`<${Figure} label="Waiting" value=${count(waiting)} />`}
       ${unclaimed > 0 && html`
         <${Figure} label="Unclaimed events" value=${count(unclaimed)} tone="warning" />`}
       <${Figure} label="Parked" value=${count(parked)} tone=${parked > 0 && 'bad'} href=${instancesHref('parked')} />

@@ -5,8 +5,9 @@ import { objectHref, setParams } from '../../kit/router.js';
 import { commandLine, operand } from '../../kit/shell.js';
 import { Table } from '../../kit/table.js';
 import { Text } from '../../kit/text.js';
-import { conditionOf, continuesOnTimeout, stageIn, waitText } from './flow.js';
-import { Badge, nameOf, stageState } from './model.js';
+import { conditionOf, continuesOnTimeout, roundsText, stageIn, waitText } from './flow.js';
+import { CalledPipeline } from './graph-cards.js';
+import { Badge, nameOf, needsWorker, stageState } from './model.js';
 
 /**
  * @import { PipelineSpec, PipelineStatus, StageFigures } from 'hadron-api'
@@ -38,13 +39,22 @@ export function StageDetails({ pipeline, spec, name }) {
   const stage = pipeline.stages.find((each) => each.name === name);
   if (!stage) return null;
   const declared = stageIn(spec, name);
-  const { timeout, retry, outputs } = declared ?? {};
+  const { timeout, retry, outputs, repeat, call } = declared ?? {};
   const ofWait = [
     ['Wait', declared?.await && waitText(declared.await)],
     ['At the time limit', continuesOnTimeout(declared) && 'goes on, with the output timeout'],
+    ['Early events', declared?.await?.queue && 'wait in order for the coming rounds'],
     ['Given up', count(stage.failed)],
   ];
+  const ofCall = [
+    ['Calls', call && html`<${CalledPipeline} pipeline=${pipeline} name=${call} />`],
+    ['With', declared && (declared.with ?? (declared.each ? 'the item' : 'the event of the instance'))],
+    ['Open children', count(stage.awaiting)],
+    ['Failed calls', count(stage.failed)],
+    ['Outputs', outputs?.map((output) => outputLine(output, pipeline))],
+  ];
   const ofWork = [
+    ['Held back', (declared?.limit || stage.heldBack > 0) && count(stage.heldBack)],
     ['Failed attempts', count(stage.failed)],
     ['In back-off', count(stage.backingOff)],
     ['Timeout', timeout],
@@ -59,12 +69,15 @@ export function StageDetails({ pipeline, spec, name }) {
       ? ['Workers', workerNames(stage)]
       : ['Start a worker', html`<${WorkCommand} pipeline=${nameOf(pipeline)} stage=${name} />`],
   ];
+  const again = repeat && `from ${repeat.from ?? name} if ${name}.${repeat.with}, ${roundsText(repeat)}`;
   const facts = [
     ['Stage', html`<b>${name}</b>`],
     ['Runs', declared && conditionOf(spec, declared)],
+    ['Repeats', again],
+    ['Between rounds', repeat?.latest && 'moves to the newest revision, if it fits'],
     ['Done', count(stage.done)],
     ['Skipped', stage.skipped > 0 && count(stage.skipped)],
-    ...stage.wait ? ofWait : ofWork,
+    ...needsWorker(stage) ? ofWork : stage.call ? ofCall : ofWait,
   ];
   return html`
     <dl class="stage-details live">
@@ -85,9 +98,10 @@ export function StageTable({ pipeline }) {
   const columns = [
     { title: 'Stage', cell: (row) => row.name, sort: (row) => row.name },
     { title: 'State', width: 130, cell: (row) => html`<${Badge} state=${stageState(row, pipeline)} />` },
-    { title: 'Workers', cell: (row) => (row.wait ? 'needs none' : workerNames(row)) },
-    ...pipeline.stages.some(({ wait }) => wait) ? [figure('Waiting', (row) => row.awaiting)] : [],
+    { title: 'Workers', cell: (row) => (needsWorker(row) ? workerNames(row) : 'needs none') },
+    ...pipeline.stages.every(needsWorker) ? [] : [figure('Waiting', (row) => row.awaiting)],
     figure('Ready', (row) => row.waiting),
+    ...pipeline.stages.some(({ heldBack }) => heldBack > 0) ? [figure('Held back', (row) => row.heldBack)] : [],
     figure('Running', (row) => row.inFlight),
     figure('Parked', (row) => row.parked),
     figure('Done', (row) => row.done),

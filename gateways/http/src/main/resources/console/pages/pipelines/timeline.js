@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
 import { Button } from '../../kit/controls.js';
-import { duration, plural } from '../../kit/format.js';
+import { count, duration, plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
 import { visible } from '../../kit/text.js';
 import { formatTime, useZone } from '../../kit/time.js';
 import { timeAxis } from './axis.js';
-import { answeredAt, awaited, Badge, lookOf } from './model.js';
+import { answeredAt, awaited, Badge, isHeldBack, lookOf } from './model.js';
 
 /**
  * @import { InstanceHistory, InstanceStage, InstanceStep } from 'hadron-api'
@@ -23,6 +23,8 @@ const ENDED = ['DONE', 'SKIPPED', 'FAILED', 'STOPPED'];
  * @returns {string[]} the short name of a bar, and the long one
  */
 function namesOf(stage, attempt, index = null) {
+  if (stage.calls && index !== null) return [`[${index}]`, `The call of item ${index}`];
+  if (stage.calls && stage.items === null) return ['call', 'The call'];
   if (index !== null) return [`[${index}]`, `Attempt ${attempt} of item ${index}`];
   if (attempt === 0) return stage.awaits.length > 0 ? ['wait', 'Wait'] : ['all', 'The stage'];
   return stage.items === null ? [`#${attempt}`, `Attempt ${attempt}`] : ['item', 'An item'];
@@ -94,6 +96,7 @@ function noteOf({ ended }, stage) {
 /** @param {{instance: InstanceHistory, stage: InstanceStage}} props */
 function StageBadge({ instance: { state, ended, timeline }, stage }) {
   if (state === 'DEAD_LETTERED' && timeline.at(-1)?.stage === stage.name) return html`<${Badge} state="FAILED" />`;
+  if (!ended && isHeldBack(stage)) return html`<${Badge} state="HELD_BACK" />`;
   return html`<${Badge} state=${stage.state}>${ended && !ENDED.includes(stage.state) && 'Not done'}<//>`;
 }
 
@@ -122,6 +125,7 @@ export function Timeline({ instance }) {
       <span class="row">
         <span class="truncate" title=${stage.name}>${stage.name}</span>
         ${stage.items !== null && html`<span class="label" title="Items done">${stage.itemsDone}/${stage.items}</span>`}
+        ${stage.round && html`<span class="label" title="Round ${count(stage.round)}">↺${count(stage.round)}</span>`}
       </span>
       <span title=${stage.detail}><${StageBadge} instance=${instance} stage=${stage} /></span>
       <div class="timeline-track">

@@ -35,8 +35,8 @@ const labelOf = ({ name, index }) => (index == null ? name : `${name}[${index}]`
 export function useValues(instance) {
   const route = instance ? `/pipelines/${instance.pipeline}/instances/${instance.id}` : null;
   const loaded = usePoll(route, { values: true }, { everyMs: 0 });
-  const progress = instance
-    && JSON.stringify([instance.run, instance.stages.map(({ outputs, itemsDone }) => [outputs, itemsDone])]);
+  const stages = instance?.stages.map(({ outputs, itemsDone, round }) => [outputs, itemsDone, round]);
+  const progress = instance && JSON.stringify([instance.run, stages]);
   const seen = useRef(progress);
   const { reload } = loaded;
   useEffect(() => {
@@ -91,12 +91,25 @@ function Records({ records }) {
 const hasBegun = ({ state, attempts, itemsDone }) =>
   attempts + itemsDone > 0 || !['PENDING', 'SKIPPED', 'STOPPED'].includes(state);
 
+/**
+ * The output that began this round is an input now, and no output of the round.
+ * @param {InstanceHistory} instance
+ * @param {string} value
+ */
+function isOfRoundBefore({ stages, timeline }, value) {
+  const owner = stages.find(({ name }) => name === ownerOf(value));
+  return timeline.some(({ kind, stage }) => kind === 'ROUND' && stage === owner?.name)
+    && !owner?.outputs.some(({ name }) => value === `${owner.name}.${name}`);
+}
+
 /** @param {{instance: InstanceHistory, values: InstanceValue[]}} props */
-function Steps({ instance: { stages }, values }) {
+function Steps({ instance, values }) {
+  const { stages } = instance;
   const byName = Map.groupBy(values, ({ name }) => name);
   const emptyLists = stages.flatMap((stage) =>
     stage.outputs.filter((output) => output.count === 0).map((output) => `${stage.name}.${output.name}`));
-  const outputs = Map.groupBy([...byName.keys(), ...emptyLists].filter((name) => name !== ROOT), ownerOf);
+  const given = [...byName.keys(), ...emptyLists].filter((name) => name !== ROOT && !isOfRoundBefore(instance, name));
+  const outputs = Map.groupBy(given, ownerOf);
   const lacking = (/** @type {string} */ name) =>
     [{ name, missing: emptyLists.includes(name) ? 'an empty list' : 'absent' }];
 

@@ -7,9 +7,12 @@ import { href } from '../../kit/router.js';
 import { Notice } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
 import { useNow } from '../../kit/time.js';
+import { InstanceLink } from './calls.js';
 import { SendEvent } from './events.js';
 import { continuesOnTimeout, stageIn } from './flow.js';
-import { answeredAt, awaited, canOnlyBeCancelled, instanceHref, lookOf, parkedStages, stateOf } from './model.js';
+import {
+  answeredAt, awaited, canOnlyBeCancelled, instanceHref, isHeldBack, lookOf, parkedStages, stateOf,
+} from './model.js';
 import { Retry } from './orders.js';
 import { Resolve, UnknownOutcome } from './resolve.js';
 import { WorkCommand } from './stages.js';
@@ -70,11 +73,25 @@ function atTimeLimit({ instance, pipeline, spec }, stage) {
   return continuesOnTimeout(stageIn(spec, stage.name)) ? 'goes on without it' : 'gives up';
 }
 
+/** @param {InstanceStage} stage one that calls a pipeline, and has not ended */
+function openCall({ name, calls, items, children: [child] = [] }) {
+  const whom = items === null && child ? html`its child <${InstanceLink} link=${child} />` : `its children in ${calls}`;
+  return html`<div>The stage ${name} waits for ${whom}.</div>`;
+}
+
+/** @param {InstanceHistory} instance */
+function timeLimit(instance) {
+  const { deadline, ended, cancelling } = instance;
+  return deadline && !ended && !cancelling && html`
+    <div>The pipeline's timeout cancels the instance <${Countdown} instance=${instance} until=${deadline} />.</div>`;
+}
+
 /** @param {Props} props @param {InstanceStage} stage */
 function activity(props, stage) {
   const { instance, pipeline } = props;
   const { name, state, attempts, at, worker, items } = stage;
   const countdown = html`<${Countdown} instance=${instance} until=${at} />`;
+  if (stage.calls) return ['READY', 'RUNNING', 'WAITING'].includes(state) && openCall(stage);
   if (state === 'WAITING') {
     const end = at ? html`It ${atTimeLimit(props, stage)} ${countdown}` : 'It has no time limit';
     return html`<div>The stage ${name} ${awaited(stage)}. ${pipeline?.paused ? 'The pipeline is paused' : end}.</div>`;
@@ -89,6 +106,7 @@ function activity(props, stage) {
       ${lastReason(instance, stage)}`;
   }
   if (pipeline?.paused) return html`<div>The stage ${name} waits, because the pipeline is paused.</div>`;
+  if (isHeldBack(stage)) return html`<div>The stage ${name} is <${Text} value=${stage.detail} />.</div>`;
   const workers = pipeline?.stages.find((each) => each.name === name)?.workers;
   if (workers?.length !== 0) return html`<div>The stage ${name} waits for a free worker.</div>`;
   return html`
@@ -156,6 +174,7 @@ function explain(instance, state, revision) {
       if (instance.stages.some((stage) => stage.at)) return { title: `Postponed at ${at}` };
       return { title: html`Its event is due <${Countdown} instance=${instance} until=${instance.delayedUntil} />` };
     case 'QUEUED':
+      if (instance.tenantFull) return { title: 'Waits until its tenant runs fewer than tenants.maxParallel instances' };
       return { title: 'Waits until fewer than maxParallel instances run' };
     case 'RUNNING':
       return { title: order ? `${second} is running at ${at}` : `Running at ${at}` };
@@ -201,6 +220,7 @@ export function Verdict(props) {
         ${instance.cancelling && !instance.ended && html`<div>${cancellation(instance)}, which has not ended yet.</div>`}
         ${instance.stages.map((stage) => [failure(instance, stage), progress(stage)])}
         ${!instance.ended && instance.stages.map((stage) => activity(props, stage))}
+        ${timeLimit(instance)}
         ${instance.stages.filter((stage) => instance.ended || !['READY', 'RUNNING'].includes(stage.state))
           .map((stage) => html`<${UnknownOutcome} stage=${stage} />`)}
       </div>

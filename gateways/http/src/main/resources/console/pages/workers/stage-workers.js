@@ -6,7 +6,7 @@ import { usePoll } from '../../kit/poll.js';
 import { objectHref } from '../../kit/router.js';
 import { useStore } from '../../kit/store.js';
 import { Table } from '../../kit/table.js';
-import { Badge, stageState } from '../pipelines/model.js';
+import { Badge, needsWorker, stageState } from '../pipelines/model.js';
 import { workerNames } from '../pipelines/stages.js';
 
 /**
@@ -39,7 +39,7 @@ export function StageWorkers({ namespace }) {
   /** @type {import('../../kit/poll.js').Loaded<PipelineStatus[]>} */
   const { data, error } = usePoll('/pipelines', { namespace });
   const rows = data?.flatMap((pipeline) =>
-    pipeline.stages.filter(({ wait }) => !wait).map((stage) => ({ ...stage, pipeline })));
+    pipeline.stages.filter(needsWorker).map((stage) => ({ ...stage, pipeline })));
   return html`
     <${Table} label="Workers of stages" columns=${COLUMNS} rows=${rows} error=${error} rowKey=${linkTo} href=${linkTo}
       stacked=${useStore(phone)}
