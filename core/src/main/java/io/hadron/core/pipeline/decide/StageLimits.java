@@ -19,7 +19,13 @@ final class StageLimits {
 
     private static final int MOST_DOUBLINGS = 6;
 
+    /** Workers that are about to take their tasks want no permit, so demand has short gaps. */
+    private static final long GAP_MS = 1_000;
+
     final SortedMap<LimitKey, LimitShare> shares = new TreeMap<>();
+
+    /** When each stage last lacked a permit. */
+    private final Map<LimitKey, Long> lackedMs = new TreeMap<>();
 
     /** Returns the share of a stage that the newest revision limits, or null. */
     @Nullable LimitShare of(PartitionPipeline pipeline, String stage) {
@@ -85,21 +91,27 @@ final class StageLimits {
      * Tells each share its work in flight, and the tasks that this turn has left for lack of
      * permits.
      */
-    void report(PipelineState state, Map<LimitShare, Integer> lacking) {
+    void report(PipelineState state, Map<LimitShare, Integer> lacking, long nowMs) {
         for (PartitionPipeline pipeline : state.pipelines().values()) {
             if (pipeline.following() == null) {
                 pipeline.graph().limited.forEach(stage -> of(pipeline, stage.name()));
             }
         }
         shares.keySet().removeIf(key -> !state.pipelines().containsKey(key.object()));
+        lackedMs.values().removeIf(ms -> nowMs - ms > GAP_MS);
         shares.forEach((key, share) -> {
             PartitionPipeline pipeline = state.require(key.object());
             StageQueue queue = pipeline.stages().get(key.stage());
-            share.need(
-                    lacking.getOrDefault(share, 0),
-                    queue == null || of(pipeline, key.stage()) == null ? 0 : queue.inFlight());
+            int inFlight =
+                    queue == null || of(pipeline, key.stage()) == null ? 0 : queue.inFlight();
+            share.need(lacking.getOrDefault(share, 0), inFlight);
+            if (share.holdsBack()) {
+                lackedMs.put(key, nowMs);
+            } else if (inFlight == 0) {
+                lackedMs.remove(key);
+            }
             if (queue != null) {
-                queue.noteHeldBack(share.holdsBack());
+                queue.noteHeldBack(lackedMs.containsKey(key));
             }
         });
     }

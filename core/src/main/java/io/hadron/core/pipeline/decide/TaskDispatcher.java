@@ -76,7 +76,7 @@ final class TaskDispatcher {
                 }
             }
         }
-        limits.report(state, lacking);
+        limits.report(state, lacking, now);
         if (tasks.isEmpty()) {
             return PipelineStep.ACCEPTED;
         }

@@ -2,6 +2,7 @@ package io.hadron.core.pipeline.state;
 
 import io.hadron.core.rows.RowKey;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -94,7 +95,7 @@ final class TenantTurns {
         return next;
     }
 
-    private @Nullable RowKey nextOf(TreeSet<Long> tenants, int most) {
+    private @Nullable RowKey nextOf(NavigableSet<Long> tenants, int most) {
         while (!tenants.isEmpty()) {
             long tenant = Objects.requireNonNullElse(tenants.higher(last), tenants.first());
             RowKey next = search(tenant, tenant + 1, most);
