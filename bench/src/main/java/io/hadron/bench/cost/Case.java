@@ -17,7 +17,9 @@ record Case(Unit unit, Protocol protocol, boolean tls) {
                 all.add(new Case(unit, protocol, true));
             }
         }
-        all.removeIf(each -> each.unit == Unit.BULK && each.protocol != Protocol.NATIVE);
+        all.removeIf(each ->
+                (each.unit == Unit.BULK || each.unit == Unit.ROUND)
+                        && each.protocol != Protocol.NATIVE);
         return all;
     }
 
@@ -68,7 +70,7 @@ record Case(Unit unit, Protocol protocol, boolean tls) {
             case RECORD -> protocol == Protocol.NATIVE ? 100 : 50;
             case HANDLED -> protocol == Protocol.NATIVE ? 100 : 25;
             case BATCH -> 25;
-            case TRANSACTION, STAGE, BULK -> 10;
+            case TRANSACTION, STAGE, ROUND, BULK -> 10;
             case IDLE -> 0;
         };
     }

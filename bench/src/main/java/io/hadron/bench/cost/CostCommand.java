@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
         })
 public final class CostCommand implements Callable<Integer> {
     private static final String WORDS =
-            "a unit (record, handled, transaction, stage, batch, bulk, idle), a path (native, kafka, http), plain or tls, or several of these as in batch-kafka-tls";
+            "a unit (record, handled, transaction, stage, round, batch, bulk, idle), a path (native, kafka, http), plain or tls, or several of these as in batch-kafka-tls";
     private static final int MOST_SECONDS = 20;
 
     @Option(

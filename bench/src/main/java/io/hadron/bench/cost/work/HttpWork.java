@@ -29,7 +29,8 @@ final class HttpWork {
                             settle(
                                     "/pipelines/" + name + "/stages/only",
                                     "\"outputs\":{\"out\":" + record + "}");
-            case BULK -> throw new IllegalArgumentException("only the native path has this unit");
+            case BULK, ROUND ->
+                    throw new IllegalArgumentException("only the native path has this unit");
             case BATCH ->
                     () -> post("/streams/" + name + "/records", "application/x-ndjson", lines);
             case IDLE -> throw new IllegalArgumentException("an idle connection does no work");

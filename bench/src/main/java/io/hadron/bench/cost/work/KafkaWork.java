@@ -20,7 +20,8 @@ record KafkaWork(Scene scene, Door door) {
             case RECORD, BATCH -> sending(producer(config()), unit.records());
             case HANDLED -> handled();
             case TRANSACTION -> transaction();
-            case STAGE, BULK, IDLE -> throw new IllegalArgumentException("no such work: " + unit);
+            case STAGE, ROUND, BULK, IDLE ->
+                    throw new IllegalArgumentException("no such work: " + unit);
         };
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Causes work with the Java client. */
 record NativeWork(Scene scene, Door door) {
@@ -24,6 +25,7 @@ record NativeWork(Scene scene, Door door) {
             case HANDLED -> handled(value);
             case TRANSACTION -> transaction(value);
             case STAGE -> stage(value);
+            case ROUND -> round(value);
             case BATCH, BULK -> {
                 // Unlike a bare socket, the publisher waits until the leader serves.
                 publisher().publish(Event.record(null, value));
@@ -93,6 +95,32 @@ record NativeWork(Scene scene, Door door) {
         Publisher publisher = publisher();
         return () -> {
             publisher.publish(Event.record(null, value));
+            await(calls, 1);
+        };
+    }
+
+    /** The handler holds each task until the next unit, so that the rounds keep the pace. */
+    private Work round(byte[] value) throws InterruptedException {
+        Semaphore calls = new Semaphore(0);
+        Semaphore turns = new Semaphore(0);
+        AtomicBoolean over = new AtomicBoolean();
+        scene.own(
+                client().stage(scene.name(), "only")
+                        .handle(_ -> {
+                            calls.release();
+                            turns.acquire();
+                            return over.get()
+                                    ? StageOutcome.done()
+                                    : StageOutcome.done().output("out", Event.record(null, value));
+                        }));
+        scene.<AutoCloseable>own(() -> {
+            over.set(true);
+            turns.release();
+        });
+        publisher().publish(Event.record(null, value));
+        await(calls, 1);
+        return () -> {
+            turns.release();
             await(calls, 1);
         };
     }

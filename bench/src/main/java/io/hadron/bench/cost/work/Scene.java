@@ -35,6 +35,12 @@ public final class Scene {
                     "input: "
                             + name
                             + ", start: first, stages: [{name: only, outputs: [{name: out}]}]");
+        } else if (unit == Unit.ROUND) {
+            create(
+                    "Pipeline",
+                    "input: "
+                            + name
+                            + ", start: first, stages: [{name: only, uses: [only.out], outputs: [{name: out, optional: true}], repeat: {with: out, max: 1000000}}]");
         } else if (unit == Unit.HANDLED && protocol != Protocol.KAFKA) {
             create("Group", "stream: " + name + ", start: first");
         }

@@ -13,6 +13,8 @@ public enum Unit {
     TRANSACTION(1),
     /** One event starts a pipeline of one stage, whose worker returns one output. */
     STAGE(1),
+    /** The worker of a stage returns the output that begins its next round. Only native. */
+    ROUND(1),
     /** One request publishes many records. */
     BATCH(64),
     /** One request is a large commit by itself. Only on the native path. */
