@@ -6,6 +6,7 @@ import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.PipelineState;
 import io.hadron.core.pipeline.state.StageQueue;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -91,7 +92,7 @@ final class StageLimits {
      * Tells each share its work in flight, and the tasks that this turn has left for lack of
      * permits.
      */
-    void report(PipelineState state, Map<LimitShare, Integer> lacking, long nowMs) {
+    void report(PipelineState state, IdentityHashMap<LimitShare, Integer> lacking, long nowMs) {
         for (PartitionPipeline pipeline : state.pipelines().values()) {
             if (pipeline.following() == null) {
                 pipeline.graph().limited.forEach(stage -> of(pipeline, stage.name()));

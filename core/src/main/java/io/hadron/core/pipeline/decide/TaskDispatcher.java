@@ -16,7 +16,6 @@ import io.hadron.core.pipeline.view.ListHeapBudget;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +60,7 @@ final class TaskDispatcher {
         int share = Math.max(1, most / Math.max(1, workerTable.all().size()));
         List<AssignedTask> tasks = new ArrayList<>();
         boolean more = false;
-        Map<LimitShare, Integer> lacking = new IdentityHashMap<>(0);
+        IdentityHashMap<LimitShare, Integer> lacking = new IdentityHashMap<>(0);
         for (StageWorkers pool : workerTable.all()) {
             StageQueue queue = pool.queue();
             limits.expire(pool, now);
