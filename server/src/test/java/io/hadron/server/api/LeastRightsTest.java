@@ -214,6 +214,28 @@ class LeastRightsTest {
     }
 
     @Test
+    void theAuthorOfACall() {
+        admin.apply(
+                documents(
+                        stream("mine"),
+                        pipeline("child", "orders", "stock")
+                                .replace("start: first", "returns: [pack.box]")));
+        ChangeSet caller =
+                documents(
+                        "{kind: Pipeline, metadata: {name: caller}, spec: {input: mine, stages: [{name: a, call: child}]}}");
+        Admin author =
+                clientWith("manage: [caller], consume: [mine, orders], publish: [mine, orders]")
+                        .admin();
+        assertLacks("consume on Stream/" + stock, () -> author.apply(caller));
+
+        allow("manage: [caller], consume: [mine, orders, stock], publish: [orders]");
+        assertLacks("publish on Stream/" + own + "/mine", () -> author.apply(caller));
+
+        allow("manage: [caller], consume: [mine, orders, stock], publish: [mine, orders]");
+        author.apply(caller);
+    }
+
+    @Test
     void aResponderAndItsCaller() {
         Topics topics = clientWith("topics: ['price.*']").topics();
         Subscription responder = topics.respond("price.*", _ -> ORDER);

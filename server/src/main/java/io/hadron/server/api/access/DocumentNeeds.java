@@ -4,13 +4,13 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Kind;
-import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.Spec;
 import io.hadron.core.model.SpecReference;
+import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.WorkSpec;
 import java.util.ArrayList;
@@ -63,24 +63,46 @@ final class DocumentNeeds {
     }
 
     /**
-     * A call writes to the input of its child, and brings back what the child has made of that
-     * stream. A new child needs its own rights.
+     * A call writes to the input of its child, and its answer to the caller's own. It brings back
+     * the child's results, which are made of that stream. A new child needs its own rights.
      */
     static Needs toCall(MetadataView view, DesiredObject document) {
-        List<ObjectName> callees =
-                document.spec() instanceof PipelineSpec spec ? spec.callees() : List.of();
+        if (!(document.spec() instanceof PipelineSpec spec)) {
+            return new Needs.All(List.of());
+        }
+        ObjectRef own = ObjectRef.stream(document.name().sibling(spec.input()));
         return Needs.each(
-                callees,
-                name -> {
-                    QualifiedName callee = document.name().sibling(name);
-                    SchemaObject.PipelineInfo child = view.pipeline(callee);
-                    if (child == null) {
-                        return Needs.change(ObjectRef.of(Kind.PIPELINE, callee));
-                    }
-                    ObjectRef input = ObjectRef.stream(callee.sibling(child.spec().input()));
-                    return Needs.object(Right.PUBLISH, input)
-                            .and(Needs.object(Right.CONSUME, input));
-                });
+                spec.callees(),
+                name ->
+                        toCall(view, document.name().sibling(name))
+                                .and(Needs.object(Right.PUBLISH, own)));
+    }
+
+    private static Needs toCall(MetadataView view, QualifiedName callee) {
+
+        SchemaObject.PipelineInfo child = view.pipeline(callee);
+        if (child == null) {
+            return Needs.change(ObjectRef.of(Kind.PIPELINE, callee));
+        }
+        ObjectRef input = ObjectRef.stream(callee.sibling(child.spec().input()));
+        PipelineSpec spec = child.spec();
+        List<QualifiedName> results =
+                spec.end().returns().stream()
+                        .flatMap(result -> {
+                            StageSpec stage = spec.stages().get(spec.stageIndex(result.stage()));
+                            return Stream.ofNullable(
+                                    stage
+                                            .outputs()
+                                            .get(stage.outputIndex(result.output()))
+                                            .stream());
+                        })
+                        .toList();
+        return Needs.object(Right.PUBLISH, input)
+                .and(Needs.object(Right.CONSUME, input))
+                .and(
+                        Needs.each(
+                                results,
+                                stream -> Needs.object(Right.CONSUME, ObjectRef.stream(stream))));
     }
 
     /** The further needs if the object exists. */
