@@ -3,6 +3,7 @@ package io.hadron.control.pipeline;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.TenantSpec;
 import io.hadron.core.pipeline.decide.CallInput;
 import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.CopyItem;
@@ -30,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * The records between a caller and its child. Part of the stored format.
  *
  * <p>The {@link CallHeader} is {@code addressee/kind/sender/partition/offset}, and a caller adds
- * {@code /stage/item/id}. A call has the key, the value and the headers of the child's event. Its
- * type is moved aside, so that plain readers of the stream do not take it for that event. The value
- * of an answer is its {@link NoticeBody}, followed by the records of the results.
+ * {@code /stage/item/id/tenant}. A call has the key, the value and the headers of the child's
+ * event. Its type is moved aside, so that plain readers of the stream do not take it for that
+ * event. The value of an answer is its {@link NoticeBody}, followed by the records of the results.
  */
 final class CallRecords {
     private static final String ANSWER = "ANSWER";
@@ -64,6 +65,7 @@ final class CallRecords {
             String sender,
             int partition,
             long offset,
+            long tenant,
             @Nullable RecordView event,
             long nowMs) {
         List<RecordHeader> headers = new ArrayList<>();
@@ -87,7 +89,8 @@ final class CallRecords {
                         offset,
                         call.stage(),
                         call.item(),
-                        call.id()));
+                        call.id(),
+                        tenant));
         return BatchBuilder.single(
                 nowMs,
                 event == null ? null : event.copyKey(),
@@ -153,9 +156,12 @@ final class CallRecords {
                         .toList();
         Events.Found found =
                 Objects.requireNonNull(Events.of(record, headers, view.findsByKey(), _ -> true));
+        TenantSpec tenants = view.graph().spec().tenants();
+        long own = Events.tenant(record, tenants);
+        // An output has neither the key nor the headers of the caller's event.
         var context =
                 new StartContext(
-                        Events.tenant(record, view.graph().spec().tenants()),
+                        own != 0 || tenants == null ? own : Long.parseLong(parts[8]),
                         caller(),
                         is(NoticeBody.Request.REMIND));
         return new Events.Found(found.event().with(context), found.bytes());

@@ -5,6 +5,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartLimit;
 import io.hadron.core.pipeline.model.CallAddress;
+import io.hadron.core.pipeline.model.CallVerdict;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.StageRun.ChildCall;
@@ -38,7 +39,12 @@ record InstanceLinks(PipelineView view, InstanceView instance) {
             CallSpec call = spec.call();
             if (call != null) {
                 stage.setCalls(name(call.pipeline().value()));
-                instance.calls(i).forEach(task -> stage.addChildren(child(call, task)));
+                for (StageRun task : instance.calls(i)) {
+                    stage.addChildren(child(call, task));
+                    if (task.state() == StageRun.State.PARKED && stage.getDetail().isEmpty()) {
+                        stage.setDetail(whyParked(task));
+                    }
+                }
             }
             StartLimit limit = view.limitThatHolds(spec.name());
             if (limit != null
@@ -47,6 +53,18 @@ record InstanceLinks(PipelineView view, InstanceView instance) {
                 stage.setDetail("held back by its limit of " + limit.text());
             }
         }
+    }
+
+    private String whyParked(StageRun task) {
+        if (task.isUncertain()) {
+            return "its child may have done its work. Look that up, and resolve this stage"
+                    + (instance.isCancelling()
+                            ? ""
+                            : ", or retry it with the same idempotency keys");
+        }
+        return Objects.requireNonNull(task.child()).verdict() == CallVerdict.UNDONE
+                ? "its child has compensated, so a retry starts one with new idempotency keys"
+                : "";
     }
 
     private InstanceLink.Builder child(CallSpec call, StageRun task) {

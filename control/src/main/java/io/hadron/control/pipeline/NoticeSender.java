@@ -172,6 +172,7 @@ final class NoticeSender {
                         name(view).name().value(),
                         ownPartition(),
                         notice.offset(),
+                        task == null ? 0 : task.instance.tenant(),
                         call.starts() ? Events.record(event.getFirst()) : null,
                         wallMs());
         int partitions = input.spec().partitions();

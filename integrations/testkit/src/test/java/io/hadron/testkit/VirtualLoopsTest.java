@@ -1,6 +1,8 @@
 package io.hadron.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Event;
 import io.hadron.client.Message;
@@ -11,9 +13,14 @@ import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceOverview;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rounds, children, end events and limits, on virtual time. */
 class VirtualLoopsTest extends LocalTest {
@@ -134,15 +141,160 @@ class VirtualLoopsTest extends LocalTest {
         assertThat(admin.instance("c", child).state()).isEqualTo("CANCELLED");
     }
 
+    private static final String[] ORDER = {
+        "{name: a, call: c}",
+        "{name: ship, dependencies: [a.o]}",
+        "{name: undo, onFailure: [a, ship], uses: [a.o]}"
+    };
+
+    private String childOf(String id) {
+        hadron.settle();
+        return admin.overview("p", id).calls().get("a").children().getFirst().id();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{name: y}", "{name: y, after: [x]}"})
+    void aCancelledCallerGetsTheResultOfItsChildsRunningHandler(String other) {
+        child("out", "returns: [x.o],", "{name: x, outputs: [{name: o}]}", other);
+        stages("", ORDER);
+        note("undo", _ -> StageOutcome.done());
+        hadron.stage("c", "x")
+                .handle(task -> {
+                    admin.cancelKey("p", "k", true);
+                    await().until(() -> {
+                        task.extend(DAY);
+                        return task.cancelling();
+                    });
+                    return output("charged");
+                });
+
+        assertThat(state(send("go", "k"))).isEqualTo("CANCELLED");
+
+        assertThat(tasks).map(task -> task.input("a.o").valueText()).containsExactly("charged");
+    }
+
+    @Test
+    void aChildsUnknownOutcomeParksItsCallerWhoseRetryRepeatsTheKey() {
+        child(
+                "out",
+                "returns: [x.o], deadLetter: letters,",
+                "{name: x, retry: {maxAttempts: 1}, outputs: [{name: o}]}");
+        stages("", ORDER);
+        List<String> keys = new CopyOnWriteArrayList<>();
+        hadron.stage("c", "x")
+                .onError((_, _) -> {})
+                .handle(task -> {
+                    keys.add(task.idempotencyKey());
+                    if (keys.size() == 1) {
+                        throw new IllegalStateException("no answer");
+                    }
+                    return output("charged");
+                });
+        note("ship", _ -> StageOutcome.done());
+        note("undo", _ -> StageOutcome.done());
+        String id = send("go", "k");
+
+        assertThat(state(id)).isEqualTo("PARKED");
+        assertThat(admin.instance("p", id).stages().getFirst().detail())
+                .contains("may have done its work");
+        assertThatThrownBy(() -> admin.redrive("c", childOf(id)))
+                .hasMessageContaining("its caller p " + id);
+        admin.retry("p", id);
+        assertThat(state(id)).isEqualTo("DONE");
+        assertThat(keys).hasSize(2).containsOnly(keys.getFirst());
+        assertThat(tasks).map(StageTask::stage).containsExactly("ship");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'{name: y, after: [x]}', 1", "'{name: y, onFailure: [x]}', 2"})
+    void aRetryRepeatsAGrandchildWithNewKeysOnlyIfItWasUndone(String other, int distinctKeys) {
+        hadron.applyYaml(
+                "{kind: Pipeline, metadata: {name: g}, spec: {input: in, triggers: [never], deadLetter: letters, stages: [{name: x}, %s]}}"
+                        .formatted(other));
+        child("out", "deadLetter: letters,", "{name: m, call: g}");
+        stages("", "{name: a, call: c}");
+        List<String> keys = new CopyOnWriteArrayList<>();
+        hadron.stage("g", "y").handle(_ -> StageOutcome.done());
+        hadron.stage("g", "x")
+                .handle(task -> {
+                    keys.add(task.idempotencyKey());
+                    return keys.size() == 1 ? StageOutcome.reject("declined") : StageOutcome.done();
+                });
+        String id = send("go", "k");
+        assertThat(state(id)).isEqualTo("PARKED");
+
+        admin.retry("p", id);
+
+        assertThat(state(id)).isEqualTo("DONE");
+        assertThat(keys).hasSize(2);
+        assertThat(Set.copyOf(keys)).hasSize(distinctKeys);
+    }
+
+    @Test
+    void aRejectingChildFailsItsCallDefinitely() {
+        child("out", "returns: [x.o], deadLetter: letters,", "{name: x, outputs: [{name: o}]}");
+        stages("", ORDER);
+        hadron.stage("c", "x").handle(_ -> StageOutcome.reject("declined"));
+        note("undo", _ -> StageOutcome.done());
+
+        assertThat(state(send("go", "k"))).isEqualTo("COMPENSATED");
+        assertThat(tasks.getFirst().causeUncertain()).isFalse();
+        assertThat(tasks.getFirst().cause().orElseThrow().reason()).contains("declined");
+    }
+
+    @Test
+    void theItemsOfAListHaveTheTenantOfTheirCaller() {
+        child("in", "tenants: {maxParallel: 1},", "{name: x}");
+        stages(
+                "tenants: {maxParallel: 9},",
+                "{name: plan, outputs: [{name: items, many: true}]}",
+                "{name: a, call: c, each: plan.items}");
+        work(
+                "plan",
+                _ ->
+                        StageOutcome.done()
+                                .outputs("items", Collections.nCopies(3, Event.record(null, ""))));
+        send("go", "big");
+        send("go", "small");
+        hadron.settle();
+
+        assertThat(admin.describe("c").instances().running()).isEqualTo(2);
+    }
+
+    @Test
+    void anApprovalOfTheOldDraftDoesNotApproveTheNextOne() {
+        stages(
+                "",
+                "{name: draft, await: {timeout: 1d}}",
+                "{name: w, after: [draft], await: {types: [ok]}}",
+                "{name: a, after: [w], " + AGAIN + ", repeat: {with: o, from: draft, max: 9}}");
+        note("a", _ -> output("again"));
+        String id = send("go", "k");
+        send("ok", "k");
+        hadron.advance(Duration.ofHours(25));
+
+        send("ok", "k");
+        hadron.advance(DAY);
+
+        assertThat(tasks).hasSize(1);
+        assertThat(state(id)).isEqualTo("WAITING");
+        assertThat(admin.describe("p").instances().unclaimed()).isOne();
+    }
+
     @Test
     void theTimeoutCancelsAndHistoryTimeRemoves() {
-        stages("timeout: 2d, historyTime: 3d,", "{name: w, await: {types: [ok]}}");
+        stages(
+                "timeout: 2d, historyTime: 3d,",
+                "{name: w, await: {types: [ok]}}",
+                "{name: undo, onFailure: [w]}");
+        note("undo", _ -> StageOutcome.done());
         String id = send("go", "k");
 
         hadron.advance(Duration.ofDays(3));
         assertThat(state(id)).isEqualTo("CANCELLED");
         hadron.advance(Duration.ofDays(3));
         assertThat(admin.instances("p", InstanceFilter.ALL)).isEmpty();
+        assertThat(tasks.getFirst().cause().orElseThrow().reason()).contains("timeout");
     }
 
     @Test

@@ -181,7 +181,9 @@ final class PipelineFindings {
                             new Words(
                                     Kind.UNCLAIMED_EVENTS,
                                     " that no round of a loop took",
-                                    "Send such an event again when its instance waits. To keep events for later rounds, set await.queue.");
+                                    strays.type().isEmpty()
+                                            ? "Their instance has ended with events in its queue. Send them to a new instance."
+                                            : "Send such an event again when its instance waits. To keep events for later rounds, set await.queue.");
                     case "OVERFLOW" ->
                             new Words(
                                     Kind.UNCLAIMED_EVENTS,

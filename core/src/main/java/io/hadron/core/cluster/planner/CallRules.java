@@ -34,6 +34,8 @@ record CallRules(
         Function<QualifiedName, @Nullable StreamSpec> streams,
         BiFunction<ObjectRef, String, Place> places,
         List<Problem> problems) {
+    private static final int SMALLEST_RECORD_LIMIT = 4 << 10;
+
     static ObjectRef callee(ObjectRef caller, ObjectName name) {
         return ObjectRef.of(Kind.PIPELINE, caller.qualified().sibling(name));
     }
@@ -130,6 +132,14 @@ record CallRules(
                             + (stream.dedupe() != null ? "an OutTable" : "a compacted")
                             + " stream may drop",
                     "give both pipelines inputs of type Standard, without key compaction");
+        }
+        if (stream != null && stream.maxRecordSize().bytes() < SMALLEST_RECORD_LIMIT) {
+            refuse(
+                    call,
+                    ProblemCode.INVALID_VALUE,
+                    "input",
+                    "needs " + name + " for calls or answers, which do not fit its maxRecordSize",
+                    "give that stream a maxRecordSize of at least 4KiB");
         }
     }
 

@@ -425,7 +425,13 @@ public final class Consequences {
             warnOf(
                     pipeline,
                     backlogs.apply(pipeline).unfinished(),
-                    "open instances keep the timeout of their revision");
+                    "open instances keep the timeout of their revision"
+                            + (next.stages().stream()
+                                            .anyMatch(stage ->
+                                                    stage.repeat() != null
+                                                            && stage.repeat().latest())
+                                    ? ", until repeat.latest moves them"
+                                    : ""));
         }
         if (!now.start().equals(next.start())) {
             warn(pipeline, "start does not move an existing pipeline");

@@ -76,7 +76,10 @@ record CallDecider(
     private void answer(PartitionPipeline pipeline, CallInput.Answer input) {
         CallAddress call = input.answer().caller();
         StageRun task = pipeline.calls.caller(call.offset(), call.stage(), call.item(), call.id());
-        CallVerdict verdict = input.answer().verdict();
+        CallVerdict verdict =
+                task != null && leavesWorkToUndo(task, input)
+                        ? CallVerdict.DONE
+                        : input.answer().verdict();
         // An operator may have brought a failed child to its end.
         if (task == null
                 || !(task.isCalling()
@@ -116,6 +119,20 @@ record CallDecider(
                     "is DONE, but " + problem,
                     new DefiniteTaskResult.Done(0, List.of(), List.of()));
         }
+    }
+
+    /**
+     * Tells whether a child that was cancelled with its caller has results that a compensation
+     * needs.
+     */
+    private static boolean leavesWorkToUndo(StageRun task, CallInput.Answer input) {
+        List<StageSpec.Output> outputs = task.spec().outputs();
+        return task.isCalling()
+                && task.instance.cancels(task.stage())
+                && task.instance.owesOutcome(task.stage())
+                && outputs.stream().anyMatch(output -> recordsOf(input, output) != null)
+                && outputs.stream()
+                        .allMatch(output -> output.optional() || recordsOf(input, output) != null);
     }
 
     private void decide(

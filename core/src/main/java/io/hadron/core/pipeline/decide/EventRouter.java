@@ -4,6 +4,7 @@ import io.hadron.core.machine.MachineClock;
 import io.hadron.core.pipeline.model.EventRoutingEntry;
 import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.model.WorkflowGraph;
 import io.hadron.core.pipeline.state.EventMailbox;
 import io.hadron.core.pipeline.state.OfferedEvents;
@@ -221,7 +222,7 @@ record EventRouter(
      */
     boolean cancelIfDue(PartitionPipeline pipeline, PipelineInstance instance) {
         if (instance.deadlineMs() <= instance.requireFlow().wakeMs()) {
-            compensate(pipeline, instance, "timeout");
+            compensate(pipeline, instance, TimelineNote.TIMEOUT);
             return true;
         }
         EventMailbox mailbox = PackedInstance.mailbox(instance);

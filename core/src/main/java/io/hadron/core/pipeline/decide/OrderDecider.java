@@ -3,6 +3,7 @@ package io.hadron.core.pipeline.decide;
 import io.hadron.core.machine.MachineClock;
 import io.hadron.core.pipeline.decide.PipelineOutcome.Refusal;
 import io.hadron.core.pipeline.decide.PipelineOutcome.Unfit;
+import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineEntry.Ordered;
@@ -92,6 +93,17 @@ record OrderDecider(
 
     private static @Nullable Unfit misfit(
             PartitionPipeline pipeline, Order order, PipelineInstance instance, OptionalInt stage) {
+        CallAddress caller = instance.caller();
+        if (order == Order.REDRIVE && caller != null) {
+            return new Unfit(
+                    "its caller "
+                            + caller.pipeline()
+                            + " "
+                            + caller.partition()
+                            + "/"
+                            + caller.offset()
+                            + " has been told of the failure, and may have gone on. Retry or redrive the first caller instead, which starts a new child");
+        }
         if (order.takesEnded()) {
             long keyCheck = instance.flow() == null ? 0 : instance.flow().keyCheck;
             if (pipeline.graph().spec().unique()

@@ -173,8 +173,7 @@ final class TaskDispatcher {
         boolean confirm = limited || run.attempts() > 0 || run.wasOffered() || run.mayBeAtWorker();
         boolean watched =
                 state.rules().tracksUnknownOutcomes()
-                        && (run.spec().parksUnknown()
-                                || !instance.graph().flow.recovering.isEmpty())
+                        && (run.spec().parksUnknown() || instance.mayBeUndone())
                         && !instance.graph().flow.recovering.get(run.stage());
         confirm |= watched && worker.pulls();
         offer.unlogged = !state.rules().tracksUnknownOutcomes() || (!confirm && !watched);

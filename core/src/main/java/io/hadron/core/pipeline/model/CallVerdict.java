@@ -15,7 +15,10 @@ public enum CallVerdict {
      */
     UNDONE,
     /** The child may have done its work, but no usable result exists. */
-    UNKNOWN;
+    UNKNOWN,
+    /** As {@link #FAILED}, but one of its unfinished tasks may have had its effect. */
+    UNCERTAIN;
 
-    public static final List<CallVerdict> ALL = List.of(OPEN, DONE, FAILED, UNDONE, UNKNOWN);
+    public static final List<CallVerdict> ALL =
+            List.of(OPEN, DONE, FAILED, UNDONE, UNKNOWN, UNCERTAIN);
 }

@@ -19,6 +19,9 @@ public record TimelineNote(
         int item) {
     public static final int NO_STAGE = -1;
 
+    /** Stands for the operator when the timeout of the pipeline cancels an instance. */
+    public static final String TIMEOUT = "timeout";
+
     /** Replaces the reason of a failure while the heap is full. */
     public static final String NOT_KEPT =
             "the reason was not kept, because open instances fill the node's heap";

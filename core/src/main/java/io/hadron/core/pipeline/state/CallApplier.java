@@ -5,6 +5,7 @@ import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.TargetPartition;
+import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.CallEntry;
 import io.hadron.core.pipeline.model.CallVerdict;
 import io.hadron.core.pipeline.model.ListCodec;
@@ -61,20 +62,33 @@ public final class CallApplier {
         callees().forEach(callee -> marks.put(callee, UNSEEN));
     }
 
-    /** Begins a task. One whose last child may have done its work asks for that child again. */
+    /** Begins a task. One that has lost track of its last child asks for that child again. */
     void begin(StageRun task) {
         ChildCall last = task.child;
-        if (last == null || !task.is(StageRunFlag.TRIED)) {
-            int generation = last == null ? 0 : last.generation() + (last.undone() ? 1 : 0);
+        if (last == null
+                || !task.is(StageRunFlag.TRIED)
+                || (last.verdict() == CallVerdict.UNCERTAIN
+                        && !task.instance.cancels(task.stage))) {
+            // A second child of one caller has the work of the first, but its own calls.
+            CallAddress caller = task.instance.caller();
+            int generation =
+                    last == null
+                            ? 0
+                            : last.generation() + (last.verdict() == CallVerdict.UNDONE ? 1 : 0);
             UUID id =
                     task.workId(
                             pipeline,
-                            "call " + callee(task) + " after " + (last == null ? 0 : last.id()));
+                            "call "
+                                    + callee(task)
+                                    + " for "
+                                    + (caller == null ? 0 : caller.id())
+                                    + " after "
+                                    + (last == null ? 0 : last.id()));
             task.child =
                     new ChildCall(
                             id.getMostSignificantBits() ^ id.getLeastSignificantBits(),
                             generation,
-                            false,
+                            CallVerdict.OPEN,
                             -1,
                             -1);
         }
@@ -227,7 +241,7 @@ public final class CallApplier {
                 new ChildCall(
                         call.id(),
                         call.generation(),
-                        entry.verdict() == CallVerdict.UNDONE,
+                        entry.verdict(),
                         entry.offset() < 0 ? call.partition() : entry.partition(),
                         entry.offset());
         if (entry.verdict() == CallVerdict.OPEN) {
@@ -269,8 +283,13 @@ public final class CallApplier {
             return;
         }
         pipeline.endAttempt(task, entry.atMs(), tookMs, entry.reason());
-        task.set(StageRunFlag.TRIED, entry.verdict() == CallVerdict.UNKNOWN);
-        task.set(StageRunFlag.HAD_EFFECT, entry.verdict() == CallVerdict.UNKNOWN);
+        // A child that was stopped early says nothing about the work of the child before it.
+        boolean doubted =
+                entry.verdict() == CallVerdict.UNKNOWN
+                        || entry.verdict() == CallVerdict.UNCERTAIN
+                        || (task.is(StageRunFlag.HAD_EFFECT) && task.instance.cancels(task.stage));
+        task.set(StageRunFlag.TRIED, doubted);
+        task.set(StageRunFlag.HAD_EFFECT, doubted);
         // The task has left its queue, and is no open call while the failure is judged.
         task.state = StageRun.State.PENDING;
         pipeline.failures.giveUp(task, entry.atMs(), entry.reason());

@@ -70,8 +70,15 @@ record EndReporter(PartitionPipeline pipeline) {
      */
     boolean answerAgain(CallAddress caller, boolean reminder) {
         long offset = pipeline.instances.childOf(caller.id());
-        if (offset >= 0) {
-            answer(PackedInstance.readable(pipeline.instances.require(offset)), caller);
+        PipelineInstance child = offset < 0 ? null : pipeline.instances.require(offset);
+        if (child != null && !child.phase.isEnded() && !caller.equals(child.caller())) {
+            // Two events with the same work make the same call, and the end answers only one.
+            refuse(
+                    caller,
+                    CallVerdict.UNKNOWN,
+                    "does this work for another instance; retry when that child has ended");
+        } else if (child != null) {
+            answer(PackedInstance.readable(child), caller);
         } else if (reminder && pipeline.strays.isRecentCall(caller.id())) {
             refuse(
                     caller,
@@ -98,20 +105,46 @@ record EndReporter(PartitionPipeline pipeline) {
             int stage = failedStage(child);
             boolean undone =
                     child.graph.flow.recovering.stream()
-                            .mapToObj(child::stageRun)
-                            .anyMatch(run -> run != null && run.state != StageRun.State.STOPPED);
+                                    .mapToObj(child::stageRun)
+                                    .anyMatch(run ->
+                                            run != null && run.state != StageRun.State.STOPPED)
+                            || child.tasks().stream().anyMatch(EndReporter::hasUndoneChild);
+            boolean uncertain = child.tasks().stream().anyMatch(EndReporter::isUndecided);
+            CallVerdict verdict =
+                    uncertain
+                            ? CallVerdict.UNCERTAIN
+                            : undone ? CallVerdict.UNDONE : CallVerdict.FAILED;
+            // The caller's compensation needs the results that nobody here has undone.
+            boolean leavesResults =
+                    verdict == CallVerdict.FAILED && child.phase == InstancePhase.CANCELLED;
             answer =
                     new NoticeBody.Answer(
                             caller,
-                            undone ? CallVerdict.UNDONE : CallVerdict.FAILED,
+                            verdict,
                             "is "
                                     + child.phase
-                                    + ": "
+                                    + (uncertain ? " with an unknown outcome: " : ": ")
                                     + (stage < 0 ? "" : child.graph.stage(stage).name() + ": ")
                                     + reason(child, stage),
-                            List.of());
+                            leavesResults ? results(child, blobs) : List.of());
         }
         add(child.offset, child.hops, answer, blobs);
+    }
+
+    /** Tells whether repeating a call with its first keys could meet work that was undone. */
+    private static boolean hasUndoneChild(StageRun task) {
+        return task.child != null
+                && task.state != StageRun.State.DONE
+                && (task.child.verdict() == CallVerdict.UNDONE || task.child.generation() > 0);
+    }
+
+    /** Tells whether the end of an instance has cut off a task that may have had its effect. */
+    private static boolean isUndecided(StageRun task) {
+        return !task.state.isEnded()
+                && (task.isUncertain()
+                        || (task.child != null
+                                && task.child.verdict() == CallVerdict.OPEN
+                                && task.child.partition() >= 0));
     }
 
     private void add(long offset, int hops, NoticeBody.Answer answer, List<PayloadRef> blobs) {

@@ -284,8 +284,11 @@ public final class PartitionPipeline {
         instance.openCalls().forEach(task -> calls.cancel(task, false));
         waits.reportQueued(instance, atMs);
         for (StageRun run : instance.runs) {
-            // A redrive must still know that a stage may have had its effect.
+            // A redrive and a caller must still know that a stage may have had its effect.
             if (run instanceof FanOutStageRun
+                    || (run != null
+                            && instance.caller() != null
+                            && (run.isUncertain() || run.child != null))
                     || (run != null
                             && phase == InstancePhase.DEAD_LETTERED
                             && (run.child != null

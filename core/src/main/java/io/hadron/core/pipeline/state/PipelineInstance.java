@@ -297,10 +297,24 @@ public final class PipelineInstance {
         return flow != null && flow.cancelling && !graph.flow.recovering.get(stage);
     }
 
+    /** Tells whether a compensation may follow: one of this instance, or one of its caller. */
+    public boolean mayBeUndone() {
+        return !graph.flow.recovering.isEmpty() || caller() != null;
+    }
+
+    /**
+     * Tells whether a compensation, here or in the caller, may depend on the outcome of a stage.
+     */
+    public boolean owesOutcome(int stage) {
+        return graph.flow.needsOutcome(stage)
+                || (caller() != null
+                        && graph.flow.returns.stream().anyMatch(result -> result.stage() == stage));
+    }
+
     /** Tells whether the instance has begun, and has something that a cancellation must undo. */
     public boolean canCompensate() {
         return flow != null
-                && (!graph.flow.recovering.isEmpty()
+                && (mayBeUndone()
                         || tasks().stream()
                                 .anyMatch(task -> task.awaitsResult() || task.isCalling()))
                 && !truncated

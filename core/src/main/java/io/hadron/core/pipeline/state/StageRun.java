@@ -3,6 +3,7 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.model.CallVerdict;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
@@ -250,7 +251,7 @@ public sealed class StageRun permits FanOutStageRun {
 
     /** Tells whether a cancellation must learn if the run had its effect. */
     public boolean needsOutcome() {
-        return instance.graph.flow.needsOutcome(stage) && isUncertain();
+        return instance.owesOutcome(stage) && isUncertain();
     }
 
     /** Tells whether only a definite result ends the run, even after its last attempt. */
@@ -364,13 +365,14 @@ public sealed class StageRun permits FanOutStageRun {
      * @param id see {@code CallAddress.id}
      * @param generation the earlier children that have undone their work. The child's idempotency
      *     keys follow from it
-     * @param undone this child has begun to undo its work
+     * @param verdict the last answer
      * @param partition of the child's input; -1 = the call is not sent yet
      * @param offset of the child; -1 = unknown
      */
-    public record ChildCall(long id, int generation, boolean undone, int partition, long offset) {
+    public record ChildCall(
+            long id, int generation, CallVerdict verdict, int partition, long offset) {
         ChildCall at(int newPartition, long newOffset) {
-            return new ChildCall(id, generation, undone, newPartition, newOffset);
+            return new ChildCall(id, generation, verdict, newPartition, newOffset);
         }
 
         static void write(ByteWriter out, @Nullable ChildCall call) {
@@ -380,7 +382,7 @@ public sealed class StageRun permits FanOutStageRun {
                 PipelineLogCodec.numbers(
                         out,
                         call.generation,
-                        call.undone ? 1 : 0,
+                        CallVerdict.ALL.indexOf(call.verdict),
                         call.partition + 1L,
                         call.offset + 1);
             }
@@ -391,7 +393,7 @@ public sealed class StageRun permits FanOutStageRun {
                     ? new ChildCall(
                             in.readSigned(),
                             in.readInt(),
-                            in.readFlag(),
+                            CallVerdict.ALL.get(in.readInt()),
                             in.readInt() - 1,
                             in.readNumber() - 1)
                     : null;

@@ -216,16 +216,13 @@ public final class WaitApplier {
             return matches;
         }
         BitSet left = new DerivedStageStates(instance).left();
-        int open = InstancePacking.lacking(instance, left);
+        int open = InstancePacking.lacking(instance, left) & ~unbegun(instance);
         int queues = matches & graph.queuedWaits & InstancePacking.repeating(graph, left);
         open |= queued(instance, queues) < PipelineLimits.QUEUED_EVENTS ? queues : 0;
         if ((matches & open) != 0) {
             return matches & (open | ~graph.repeatedWaits);
         }
-        String why =
-                queues != 0
-                        ? ": the queue is full"
-                        : ": its wait has had an event, or has ended, in this round";
+        String why = queues != 0 ? ": the queue is full" : ": its wait is not open in this round";
         // Only the last such line is kept, so that a flood of events displaces no other.
         instance.notes =
                 Arrays.stream(instance.notes)
@@ -245,6 +242,18 @@ public final class WaitApplier {
                 entry.type(),
                 entry.atMs());
         return 0;
+    }
+
+    /**
+     * Returns the waits that a later round has not reached. An event for them may answer the round
+     * before.
+     */
+    private static int unbegun(PipelineInstance instance) {
+        WorkflowGraph graph = instance.graph.flow;
+        return graph.waits.stream()
+                .filter(wait -> instance.round(wait) > 1 && instance.runs[wait] == null)
+                .mapToInt(graph::bit)
+                .sum();
     }
 
     private static int queued(PipelineInstance instance, int waits) {

@@ -3,6 +3,7 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.model.WorkflowGraph;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -99,7 +100,15 @@ public final class WorkflowTaskInputs {
                         doubt(task, named));
             }
         }
-        return new Cause("", "the instance was cancelled", doubt(task, -1));
+        boolean late =
+                instance.timeline().stream()
+                        .anyMatch(note ->
+                                note.kind() == TimelineNote.Kind.COMPENSATING
+                                        && note.who().equals(TimelineNote.TIMEOUT));
+        return new Cause(
+                "",
+                late ? "the instance has reached its timeout" : "the instance was cancelled",
+                doubt(task, -1));
     }
 
     /**

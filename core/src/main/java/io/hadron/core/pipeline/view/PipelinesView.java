@@ -128,6 +128,7 @@ public final class PipelinesView {
             for (Map.Entry<String, StageQueue> stage : pipeline.stages().entrySet()) {
                 count +=
                         workerTable.names(pipeline.id, stage.getKey()).isEmpty()
+                                        || stage.getValue().isHeldBack()
                                 ? 0
                                 : stage.getValue().due().size();
             }

@@ -12,10 +12,12 @@ import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.history.Rule;
 import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
+import io.hadron.proto.wire.TaskReportKind;
 import io.hadron.simulation.broker.PipelineLink;
 import io.hadron.simulation.broker.SimEvent;
 import io.hadron.simulation.broker.SimRecords;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -148,7 +151,7 @@ public final class LoopRun implements RunPart {
         var event = new SimEvent(SimEvent.NAMED + events++, type, key, 0);
         for (int i = 0; i < copies; i++) {
             scene.scheduler.after(
-                    i * dice.between(1, 300),
+                    (long) i * dice.between(1, 300),
                     () -> {
                         PipelineLink link = connect(partition);
                         if (link != null) {
@@ -194,12 +197,18 @@ public final class LoopRun implements RunPart {
             InstanceView instance,
             PipelineOrder order,
             Runnable confirmed) {
+        order(partition, instance, PipelineOrderRequest.newBuilder().setOrder(order), confirmed);
+    }
+
+    private void order(
+            ShopPartition partition,
+            InstanceView instance,
+            PipelineOrderRequest.Builder request,
+            Runnable confirmed) {
         PipelineLink link = connect(partition);
         if (link != null) {
             link.order(
-                    PipelineOrderRequest.newBuilder()
-                            .setAt(partition.at)
-                            .setOrder(order)
+                    request.setAt(partition.at)
                             .setOffset(instance.offset())
                             .setRun(instance.run())
                             .build(),
@@ -248,7 +257,25 @@ public final class LoopRun implements RunPart {
         if (instance.notes().stream().anyMatch(note -> note.text().contains("its max"))) {
             scene.reached(LoopSituation.PARKED_AT_MAX);
         }
-        if (scene.isFaulty() && dice.chance(0.2)) {
+        StageRun doubted =
+                IntStream.range(0, instance.graph().size())
+                        .mapToObj(instance::calls)
+                        .flatMap(List::stream)
+                        .filter(call -> call.state() == StageRun.State.PARKED && call.isUncertain())
+                        .findFirst()
+                        .orElse(null);
+        if (doubted != null && (instance.isCancelling() || dice.chance(0.5))) {
+            var request =
+                    PipelineOrderRequest.newBuilder()
+                            .setStage(doubted.spec().name())
+                            .setResult(Handlers.Result.of(TaskReportKind.TASK_REJECT).report());
+            order(
+                    partition,
+                    instance,
+                    (doubted.item() < 0 ? request : request.setIndex(doubted.item()))
+                            .setOrder(PipelineOrder.ORDER_RESOLVE),
+                    () -> scene.reached(LoopSituation.UNCERTAIN_CALL_RESOLVED));
+        } else if (scene.isFaulty() && dice.chance(0.2)) {
             cancel(partition, instance);
         } else {
             ledger.retried(name);
