@@ -27,6 +27,7 @@ final class CallReminders {
     private static final long FIRST_LOOK_MS = 2_000;
     private static final long LAST_LOOK_MS = 600_000;
     private static final int INSTANCES_PER_TURN = 256;
+    private static final long DAY_MS = 86_400_000;
 
     /**
      * No instance has this offset, so an answer to it can stand for all calls. Part of the stored
@@ -178,6 +179,10 @@ final class CallReminders {
                 input != null && partition < input.spec().partitions();
                 partition++) {
             losses += losses(input.id(), partition);
+        }
+        // A child tells its losses only to the callers that the documents show.
+        if (!view.graph().spec().callees().contains(new ObjectName(callee))) {
+            losses += writer.services.clock().wallMs() / DAY_MS;
         }
         return ((child == null ? 0 : child.id().value()) << 32) + (losses << 1) + 1;
     }
