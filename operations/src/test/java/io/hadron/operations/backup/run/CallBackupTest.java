@@ -117,7 +117,10 @@ class CallBackupTest extends TwoSites {
 
     @Test
     void aRepeatedCallFindsItsChildAtAnotherRevision() throws Exception {
-        old.applyYaml(PARENT.replace("input: orders", "input: orders, history: 7"));
+        // The source calls at revision 3. A restored pipeline has revision 2.
+        for (int history : List.of(7, 8)) {
+            old.applyYaml(PARENT.replace("input: orders", "input: orders, history: " + history));
+        }
         old.admin().pipelines().pause("p");
         source.publish("a");
         Manifest unread = source.point();
@@ -125,7 +128,6 @@ class CallBackupTest extends TwoSites {
         awaitWaiting(old, 1);
         await().atMost(WAIT).until(() -> children(old) == 1);
 
-        old.applyYaml(PARENT);
         restore(source.point(), "orders");
         replaceParent(unread);
         fresh.admin().pipelines().resume("p");
