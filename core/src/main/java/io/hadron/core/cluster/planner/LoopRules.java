@@ -154,14 +154,13 @@ record LoopRules(PipelineSpec spec, StageRules rules) {
             StageSpec stage = spec.stages().get(i);
             StageGraph.Node node = graph.node(stage.name());
             String path = StageRules.path(i);
+            boolean outside = !body.get(i) && !node.recovering();
             if (body.get(i) && (node.recovering() || node.isHandler())) {
                 invalid(
                         i == last ? path + ".repeat" : path,
                         stage.name() + " is a compensation within the loop of " + end.name(),
                         "let the handler return the failure as an output, or move the stages into a pipeline that the loop calls");
-            } else if (body.get(i) || node.recovering()) {
-                continue;
-            } else if (stage.needs().contains(again) || stage.uses().contains(again)) {
+            } else if (outside && (stage.needs().contains(again) || stage.uses().contains(again))) {
                 invalid(
                         path + (stage.uses().contains(again) ? ".uses" : ".dependencies"),
                         stage.name()
@@ -169,7 +168,7 @@ record LoopRules(PipelineSpec spec, StageRules rules) {
                                 + again
                                 + " is absent",
                         "give it another output of " + end.name());
-            } else if (followsPart(i, last, body)) {
+            } else if (outside && followsPart(i, last, body)) {
                 invalid(
                         path,
                         stage.name()
