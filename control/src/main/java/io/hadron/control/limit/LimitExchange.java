@@ -16,6 +16,7 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.StartLimit;
 import io.hadron.proto.wire.peer.LimitMessage;
 import io.hadron.proto.wire.peer.TransactionMessage;
+import java.time.Duration;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,6 +31,10 @@ public final class LimitExchange {
     private final ReplicaLog log;
     private final SortedMap<LimitKey, LimitShare> shares;
     private final SortedMap<LimitKey, LimitGranter> granters = new TreeMap<>();
+
+    /** The limits that askers have named. The metadata have only a pipeline's newest revision. */
+    private final SortedMap<LimitKey, StartLimit> named = new TreeMap<>();
+
     private final MachineDeadline deadline;
 
     /**
@@ -52,6 +57,14 @@ public final class LimitExchange {
         LimitKey key = new LimitKey(new ObjectId(message.getObject()), message.getStage());
         LimitShare share = shares.get(key);
         if (!message.hasGranted()) {
+            if (message.getPerMs() > 0) {
+                named.put(
+                        key,
+                        new StartLimit(
+                                message.getRate(),
+                                Duration.ofMillis(message.getPerMs()),
+                                message.getInFlight()));
+            }
             granters.computeIfAbsent(key, _ -> new LimitGranter(log.term(), nowMs()))
                     .asked(
                             message.getPartition(),
@@ -111,7 +124,7 @@ public final class LimitExchange {
                 send(
                         0,
                         share.getKey(),
-                        LimitMessage.newBuilder()
+                        naming(share.getValue().limit())
                                 .setPartition(partition.place().index())
                                 .setAskerTerm(log.term())
                                 .setGranterTerm(ask.granterTerm())
@@ -127,6 +140,22 @@ public final class LimitExchange {
         return nextMs;
     }
 
+    private static LimitMessage.Builder naming(@Nullable StartLimit limit) {
+        return limit == null
+                ? LimitMessage.newBuilder()
+                : LimitMessage.newBuilder()
+                        .setRate(limit.rate())
+                        .setPerMs(limit.per().toMillis())
+                        .setInFlight(limit.inFlight());
+    }
+
+    private @Nullable StartLimit limitToGrant(MetadataView metadata, LimitKey key) {
+        SchemaObject.PipelineInfo pipeline = metadata.pipeline(key.object());
+        return pipeline != null && pipeline.spec().stageIndex(key.stage()) < 0
+                ? named.get(key)
+                : limitOf(metadata, key);
+    }
+
     private long grant() {
         MetadataView metadata = partition.metadata();
         SchemaObject.StreamInfo stream = metadata.stream(partition.place().stream());
@@ -135,7 +164,7 @@ public final class LimitExchange {
             for (LimitGrant grant :
                     granter.getValue()
                             .run(
-                                    limitOf(metadata, granter.getKey()),
+                                    limitToGrant(metadata, granter.getKey()),
                                     stream == null ? 1 : stream.spec().partitions(),
                                     nowMs())) {
                 send(

@@ -1,6 +1,7 @@
 package io.hadron.core.limit;
 
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.StartLimit;
 import org.jspecify.annotations.Nullable;
 
 /** The permits that one leader has of one limit. A permit allows one start. */
@@ -27,6 +28,17 @@ public final class LimitShare {
 
     /** All permits that were granted before this time have arrived. */
     private long receivedToMs;
+
+    private @Nullable StartLimit limit;
+
+    /** Returns the limit of a stage as this leader last saw it, or null. */
+    public @Nullable StartLimit limit() {
+        return limit;
+    }
+
+    public void noteLimit(StartLimit seen) {
+        limit = seen;
+    }
 
     public int permits() {
         return permits;

@@ -116,6 +116,19 @@ class VirtualLimitsTest extends LocalTest {
     }
 
     @Test
+    void aRenamedStageKeepsItsLimitForOpenInstances() {
+        limitStage("limit: {rate: 1}");
+        fill(9);
+        hadron.settle();
+        hadron.applyYaml(
+                "{kind: Pipeline, metadata: {name: p}, spec: {input: out, stages: [{name: b}]}}");
+        noteStarts();
+        hadron.advance(SECOND.multipliedBy(11));
+        assertThat(starts).hasSize(9);
+        assertStartsApart(Duration.ofMillis(900));
+    }
+
+    @Test
     void theClockDoesNotRunAheadToTheNextPermit() {
         limitStage("limit: {rate: 40}");
         fill(30);

@@ -2,9 +2,11 @@ package io.hadron.core.pipeline.decide;
 
 import io.hadron.core.limit.LimitKey;
 import io.hadron.core.limit.LimitShare;
-import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.StartLimit;
 import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.PipelineState;
+import io.hadron.core.pipeline.state.RevisionGraph;
 import io.hadron.core.pipeline.state.StageQueue;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -28,15 +30,28 @@ final class StageLimits {
     /** When each stage last lacked a permit. */
     private final Map<LimitKey, Long> lackedMs = new TreeMap<>();
 
-    /** Returns the share of a stage that the newest revision limits, or null. */
+    /** Returns the share of a limited stage, or null. */
     @Nullable LimitShare of(PartitionPipeline pipeline, String stage) {
-        for (StageSpec limited : pipeline.graph().limited) {
-            if (limited.name().equals(stage)) {
-                return shares.computeIfAbsent(
-                        new LimitKey(pipeline.id, stage), _ -> new LimitShare());
+        StartLimit limit = limitOf(pipeline, stage);
+        if (limit == null) {
+            return null;
+        }
+        LimitShare share =
+                shares.computeIfAbsent(new LimitKey(pipeline.id, stage), _ -> new LimitShare());
+        share.noteLimit(limit);
+        return share;
+    }
+
+    /** The newest revision with the stage decides, so that a renamed stage keeps its limit. */
+    private static @Nullable StartLimit limitOf(PartitionPipeline pipeline, String stage) {
+        PipelineSpec spec = pipeline.graph().spec();
+        if (spec.stageIndex(stage) < 0) {
+            for (RevisionGraph old : pipeline.graphs().values()) {
+                spec = old.spec().stageIndex(stage) < 0 ? spec : old.spec();
             }
         }
-        return null;
+        int index = spec.stageIndex(stage);
+        return index < 0 ? null : spec.stages().get(index).limit();
     }
 
     /**
