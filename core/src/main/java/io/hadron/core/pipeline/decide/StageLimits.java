@@ -2,11 +2,9 @@ package io.hadron.core.pipeline.decide;
 
 import io.hadron.core.limit.LimitKey;
 import io.hadron.core.limit.LimitShare;
-import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StartLimit;
 import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.PipelineState;
-import io.hadron.core.pipeline.state.RevisionGraph;
 import io.hadron.core.pipeline.state.StageQueue;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -32,7 +30,7 @@ final class StageLimits {
 
     /** Returns the share of a limited stage, or null. */
     @Nullable LimitShare of(PartitionPipeline pipeline, String stage) {
-        StartLimit limit = limitOf(pipeline, stage);
+        StartLimit limit = pipeline.limitOf(stage);
         if (limit == null) {
             return null;
         }
@@ -40,18 +38,6 @@ final class StageLimits {
                 shares.computeIfAbsent(new LimitKey(pipeline.id, stage), _ -> new LimitShare());
         share.noteLimit(limit);
         return share;
-    }
-
-    /** The newest revision with the stage decides, so that a renamed stage keeps its limit. */
-    private static @Nullable StartLimit limitOf(PartitionPipeline pipeline, String stage) {
-        PipelineSpec spec = pipeline.graph().spec();
-        if (spec.stageIndex(stage) < 0) {
-            for (RevisionGraph old : pipeline.graphs().values()) {
-                spec = old.spec().stageIndex(stage) < 0 ? spec : old.spec();
-            }
-        }
-        int index = spec.stageIndex(stage);
-        return index < 0 ? null : spec.stages().get(index).limit();
     }
 
     /**

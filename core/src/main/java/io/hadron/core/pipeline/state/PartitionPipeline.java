@@ -3,7 +3,9 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.StartLimit;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry;
@@ -308,6 +310,18 @@ public final class PartitionPipeline {
         instance.timeMs = atMs;
         count(count, 1);
         ends.report(instance, atMs);
+    }
+
+    /** The newest revision with the stage decides, so that a renamed stage keeps its limit. */
+    public @Nullable StartLimit limitOf(String stage) {
+        PipelineSpec spec = graph().spec();
+        if (spec.stageIndex(stage) < 0) {
+            for (RevisionGraph old : graphs().values()) {
+                spec = old.spec().stageIndex(stage) < 0 ? spec : old.spec();
+            }
+        }
+        int index = spec.stageIndex(stage);
+        return index < 0 ? null : spec.stages().get(index).limit();
     }
 
     void forget(StageRun run) {

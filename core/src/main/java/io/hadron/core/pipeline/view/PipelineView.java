@@ -315,11 +315,8 @@ public final class PipelineView {
 
     /** Returns the limit of a stage if it keeps tasks from free workers now; otherwise null. */
     public @Nullable StartLimit limitThatHolds(String stage) {
-        int index = graph().spec().stageIndex(stage);
         StageQueue queue = pipeline.stages().get(stage);
-        return index >= 0 && queue != null && queue.isHeldBack()
-                ? graph().stage(index).limit()
-                : null;
+        return queue != null && queue.isHeldBack() ? pipeline.limitOf(stage) : null;
     }
 
     public boolean isTenantFull(long offset) {
