@@ -4,6 +4,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.QualifiedName;
@@ -63,19 +64,21 @@ final class DocumentNeeds {
     }
 
     /**
-     * A call writes to the input of its child, and its answer to the caller's own. It brings back
-     * the child's results, which are made of that stream. A new child needs its own rights.
+     * Adds the needs of calls to those of {@link #of}. A call writes to the input of its child, and
+     * its answer to the caller's own. It brings back the child's results, which are made of that
+     * stream. A new child needs its own rights.
      */
-    static Needs toCall(MetadataView view, DesiredObject document) {
-        if (!(document.spec() instanceof PipelineSpec spec)) {
-            return new Needs.All(List.of());
+    static Needs withCalls(MetadataView view, DesiredObject document) {
+        Needs needs = of(document);
+        if (document.spec() instanceof PipelineSpec spec) {
+            ObjectRef own = ObjectRef.stream(document.name().sibling(spec.input()));
+            for (ObjectName callee : spec.callees()) {
+                needs =
+                        needs.and(toCall(view, document.name().sibling(callee)))
+                                .and(Needs.object(Right.PUBLISH, own));
+            }
         }
-        ObjectRef own = ObjectRef.stream(document.name().sibling(spec.input()));
-        return Needs.each(
-                spec.callees(),
-                name ->
-                        toCall(view, document.name().sibling(name))
-                                .and(Needs.object(Right.PUBLISH, own)));
+        return needs;
     }
 
     private static Needs toCall(MetadataView view, QualifiedName callee) {

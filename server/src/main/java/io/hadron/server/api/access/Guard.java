@@ -146,10 +146,7 @@ public final class Guard {
     }
 
     private @Nullable Failure document(DesiredObject document) {
-        Failure refusal =
-                refusal(
-                        DocumentNeeds.of(document)
-                                .and(DocumentNeeds.toCall(metadata.get(), document)));
+        Failure refusal = refusal(DocumentNeeds.withCalls(metadata.get(), document));
         if (refusal != null
                 && WorkNeeds.isPrescribed(metadata.get(), document)
                 && allows(Right.WORK, Target.of(document.ref()))) {
