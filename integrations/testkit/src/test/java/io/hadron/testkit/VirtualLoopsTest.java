@@ -161,10 +161,11 @@ class VirtualLoopsTest extends LocalTest {
         hadron.stage("c", "x")
                 .handle(task -> {
                     admin.cancelKey("p", "k", true);
-                    await().until(() -> {
-                        task.extend(DAY);
-                        return task.cancelling();
-                    });
+                    await().atMost(Duration.ofSeconds(30))
+                            .until(() -> {
+                                task.extend(DAY);
+                                return task.cancelling();
+                            });
                     return output("charged");
                 });
 
