@@ -1,13 +1,12 @@
 package io.hadron.objectstore;
 
-import io.hadron.proto.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
 /** A range of a file as a stream. Closing it frees nothing unless a subclass does. */
-class RangeStream extends BulkInputStream {
+class RangeStream extends InputStream {
     /** Reads at a position, as {@link FileChannel#read(ByteBuffer, long)} does. */
     interface Source {
         int read(ByteBuffer into, long position) throws IOException;
@@ -39,6 +38,12 @@ class RangeStream extends BulkInputStream {
             done += count;
         }
         return done;
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

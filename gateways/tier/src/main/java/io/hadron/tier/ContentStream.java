@@ -1,8 +1,8 @@
 package io.hadron.tier;
 
 import io.hadron.control.tier.TierBucket;
-import io.hadron.proto.BulkInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.ExecutionException;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * may be virtual or interrupted: RocksDB would pin a virtual thread, and an interrupt would close
  * the journal's file for all readers.
  */
-final class ContentStream extends BulkInputStream {
+final class ContentStream extends InputStream {
     private static final int CHUNK_BYTES = 256 << 10;
 
     private final TierBucket.Content content;
@@ -33,6 +33,11 @@ final class ContentStream extends BulkInputStream {
         this.content = content;
         this.loan = loan;
         this.threads = threads;
+    }
+
+    @Override
+    public int read() throws IOException {
+        return hasMore() ? chunk.get() & 0xff : -1;
     }
 
     @Override
