@@ -6,7 +6,6 @@ import io.hadron.core.model.StartLimit;
 import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.PipelineState;
 import io.hadron.core.pipeline.state.StageQueue;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -93,10 +92,10 @@ final class StageLimits {
      * Tells each share its work in flight, and the tasks that this turn has left for lack of
      * permits.
      */
-    void report(PipelineState state, IdentityHashMap<LimitShare, Integer> lacking, long nowMs) {
+    void report(PipelineState state, Map<LimitKey, Integer> lacking, long nowMs) {
         for (PartitionPipeline pipeline : state.pipelines().values()) {
             if (pipeline.following() == null) {
-                pipeline.graph().limited.forEach(stage -> of(pipeline, stage.name()));
+                pipeline.graph().limited().forEach(stage -> of(pipeline, stage.name()));
             }
         }
         shares.keySet().removeIf(key -> !state.pipelines().containsKey(key.object()));
@@ -106,7 +105,7 @@ final class StageLimits {
             StageQueue queue = pipeline.stages().get(key.stage());
             int inFlight =
                     queue == null || of(pipeline, key.stage()) == null ? 0 : queue.inFlight();
-            share.need(lacking.getOrDefault(share, 0), inFlight);
+            share.need(lacking.getOrDefault(key, 0), inFlight);
             if (share.holdsBack()) {
                 lackedMs.put(key, nowMs);
             } else if (inFlight == 0) {

@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline.decide;
 
+import io.hadron.core.limit.LimitKey;
 import io.hadron.core.limit.LimitShare;
 import io.hadron.core.machine.MachineClock;
 import io.hadron.core.model.ObjectId;
@@ -14,9 +15,10 @@ import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.WorkflowTaskInputs;
 import io.hadron.core.pipeline.view.ListHeapBudget;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +62,7 @@ final class TaskDispatcher {
         int share = Math.max(1, most / Math.max(1, workerTable.all().size()));
         List<AssignedTask> tasks = new ArrayList<>();
         boolean more = false;
-        IdentityHashMap<LimitShare, Integer> lacking = new IdentityHashMap<>(0);
+        Map<LimitKey, Integer> lacking = new TreeMap<>();
         for (StageWorkers pool : workerTable.all()) {
             StageQueue queue = pool.queue();
             limits.expire(pool, now);
@@ -71,7 +73,9 @@ final class TaskDispatcher {
                     steal(pool, queue, now, tasks);
                     more |= offerDue(pool, queue, share, null, tasks) == share;
                 } else {
-                    lacking.put(permits, offerLimited(pool, queue, permits, tasks));
+                    lacking.put(
+                            new LimitKey(pool.pipeline.id, pool.stage),
+                            offerLimited(pool, queue, permits, tasks));
                 }
             }
         }

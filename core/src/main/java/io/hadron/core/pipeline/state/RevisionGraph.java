@@ -40,8 +40,7 @@ public final class RevisionGraph {
     public final WorkflowGraph flow;
     public final InstanceHeapSizes sizes;
 
-    /** The stages with a limit. */
-    public final List<StageSpec> limited;
+    private final List<StageSpec> limited;
 
     /** The open and ended instances of this revision. */
     int users;
@@ -87,6 +86,11 @@ public final class RevisionGraph {
 
     public PipelineRules rules() {
         return rules;
+    }
+
+    /** Returns the stages with a limit. */
+    public List<StageSpec> limited() {
+        return limited;
     }
 
     public long revision() {

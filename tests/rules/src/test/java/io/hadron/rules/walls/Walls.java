@@ -200,9 +200,10 @@ final class Walls {
                 .because("a change that no entry makes is missing on the other replicas");
     }
 
+    /** An export closes its own cursor, which is not stored. */
     private static boolean changes(AccessTarget.MethodCallTarget method) {
         return method.getRawReturnType().isEquivalentTo(void.class)
-                ? !method.getName().startsWith("write")
+                ? !method.getName().startsWith("write") && !method.getName().equals("close")
                 : List.of("add", "takeStaged").contains(method.getName());
     }
 
