@@ -95,7 +95,7 @@ final class CallFixtures {
         call(parent, "answered");
         JsonNode task = child.receive("/pipelines/default/$/stages/print");
         List<String> cancelled = call(parent, "cancelled");
-        work(child, "print", "cancelled", "'retryAfter':'1h'");
+        work(child, "print", "cancelled", "'later':'1h'");
         child.admin().pipelines().pause(child.name);
         call(parent, "called");
         parent.admin().pipelines().compensate(parent.name, cancelled.getFirst());
