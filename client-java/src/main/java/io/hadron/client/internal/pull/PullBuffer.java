@@ -36,8 +36,11 @@ public final class PullBuffer<T> implements Puller<T> {
     private static final long SHORTEST_WAIT_MS = 200;
     private static final long REPEAT_MS = 2_000;
 
-    /** A pull that is not full waits this long for the other partitions. */
-    private static final long GATHER_MS = 20;
+    /** While items keep arriving, a pull that is not full waits this long for more. */
+    private static final long GATHER_MS = 1;
+
+    /** Items count as arriving for this time after an answer with several. */
+    private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private static final Duration LONGEST_TURN = Duration.ofSeconds(10);
     private static final long SUSPECT_PAUSE_MS = 200;
@@ -59,6 +62,7 @@ public final class PullBuffer<T> implements Puller<T> {
     private boolean lackedMemory;
     private volatile Supplier<@Nullable String> waitCause = () -> null;
     private boolean expiring;
+    private long busyUntilNanos = System.nanoTime();
     private @Nullable Future<?> gathering;
     private volatile Runnable leave = () -> {};
     private volatile @Nullable HadronException ended;
@@ -280,7 +284,7 @@ public final class PullBuffer<T> implements Puller<T> {
         pulls.removeIf(pull -> pull.answer.isDone());
         while (!pulls.isEmpty()
                 && !items.isEmpty()
-                && (items.size() >= pulls.element().max || !hasRoom())) {
+                && (items.size() >= pulls.element().max || !hasRoom() || !expectsMore())) {
             answer(pulls.remove());
         }
         if (!pulls.isEmpty() && !items.isEmpty() && gathering == null) {
@@ -288,6 +292,10 @@ public final class PullBuffer<T> implements Puller<T> {
         }
         long missing = pulls.stream().mapToLong(Pull::max).sum() - items.size();
         demand.set((int) Math.max(0, Math.min(missing, MAX_DEMAND)));
+    }
+
+    private boolean expectsMore() {
+        return items.size() > 1 || busyUntilNanos - System.nanoTime() > 0;
     }
 
     private void gathered() {
@@ -315,6 +323,12 @@ public final class PullBuffer<T> implements Puller<T> {
         // A cancelled pull leaves its items to the next one.
         if (pull.answer.complete(List.copyOf(offers))) {
             offers.forEach(offer -> removeFirst());
+            // Single items that follow each other closely begin a busy time too.
+            busyUntilNanos =
+                    System.nanoTime()
+                            + (offers.size() > 1
+                                    ? BUSY_NANOS
+                                    : TimeUnit.MILLISECONDS.toNanos(GATHER_MS));
         }
     }
 
