@@ -13,6 +13,8 @@ import io.hadron.client.SubscriptionBuilder;
 import io.hadron.client.TopicMessage;
 import io.hadron.client.Topics;
 import io.hadron.client.admin.Admin;
+import io.hadron.client.admin.InstanceInfo;
+import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.internal.admin.AdminCalls;
 import io.hadron.client.internal.admin.BackupCalls;
 import io.hadron.client.internal.admin.CauseCalls;
@@ -29,6 +31,8 @@ import io.hadron.client.internal.admin.TierCalls;
 import io.hadron.client.internal.consume.LostOffsets;
 import io.hadron.client.internal.consume.SubscriptionRequest;
 import io.hadron.client.internal.copy.Copies;
+import io.hadron.client.internal.pipeline.AwaitedInstance;
+import io.hadron.client.internal.pipeline.PipelineCalls;
 import io.hadron.client.internal.pipeline.StageRequest;
 import io.hadron.client.internal.pipeline.TaskPuller;
 import io.hadron.client.internal.progress.ProgressCalls;
@@ -42,6 +46,7 @@ import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -140,6 +145,12 @@ public final class ClientTools {
 
     public ProgressCalls progress() {
         return new ProgressCalls(admin.lane());
+    }
+
+    /** As {@link PipelineAdmin#awaitEnd}, with the outputs. Blocks. */
+    public Optional<AwaitedInstance> awaitOutputs(
+            String pipeline, String id, Duration time, Predicate<InstanceInfo> enough) {
+        return new PipelineCalls(admin.lane()).awaitOutputs(pipeline, id, time, enough);
     }
 
     public StateTransfers pipelineStates() {

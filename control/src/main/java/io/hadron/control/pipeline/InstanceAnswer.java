@@ -31,6 +31,11 @@ final class InstanceAnswer {
     private static final int MOST_VALUES = 5_000;
     private static final long ON_ITS_WAY = -1;
 
+    /** A caller that waits has not reserved memory yet, so it gets only small outputs. */
+    private static final int UNASKED_BYTES = 32 << 10;
+
+    private static final int VALUE_OVERHEAD = 128;
+
     private final PipelineWriter writer;
     private final InstancesResponse.Builder response;
     private final List<PayloadRef> roots = new ArrayList<>();
@@ -54,10 +59,7 @@ final class InstanceAnswer {
         long offset = request.getFrom();
         InstanceView instance = view.instance(offset);
         if (instance == null) {
-            response.setUnread(
-                    offset >= view.head()
-                            || view.undecided().headMap(offset + 1).values().stream()
-                                    .anyMatch(end -> offset < end));
+            response.setUnread(isUnread(view, offset));
             return;
         }
         InstanceRow.Builder row = PipelineWire.row(instance, true);
@@ -71,8 +73,40 @@ final class InstanceAnswer {
             response.setShape(TaskPushes.shape(instance.graph(), shaped, writer.metadata()));
         }
         if (request.getValues()) {
-            addValues(instance);
+            addRoot(instance);
+            addOutputs(instance);
+        } else if (request.getOutputs() && instance.phase().isEnded() && isSmall(instance)) {
+            response.setOutputs(true);
+            addOutputs(instance);
         }
+    }
+
+    static boolean isUnread(PipelineView view, long offset) {
+        return offset >= view.head()
+                || view.undecided().headMap(offset + 1).values().stream()
+                        .anyMatch(end -> offset < end);
+    }
+
+    /** Tells whether all outputs of an instance are in their streams. */
+    static boolean isPlaced(InstanceView instance) {
+        return instance.stages().stream()
+                .flatMap(stage -> stage.outputs().stream())
+                .noneMatch(place -> place.offset() == ON_ITS_WAY);
+    }
+
+    private static boolean isSmall(InstanceView instance) {
+        long bytes = 0;
+        for (int stage = 0; stage < instance.graph().spec().stages().size(); stage++) {
+            for (int output = 0;
+                    output < instance.graph().stage(stage).outputs().size();
+                    output++) {
+                for (InstanceView.Value value : instance.values(stage, output)) {
+                    PayloadRef blob = value.kept();
+                    bytes += VALUE_OVERHEAD + (blob == null ? 0 : blob.size());
+                }
+            }
+        }
+        return bytes <= UNASKED_BYTES;
     }
 
     private void addTasks(InstanceRow.Builder row, InstanceView instance, PipelineView view) {
@@ -101,7 +135,7 @@ final class InstanceAnswer {
         }
     }
 
-    private void addValues(InstanceView instance) {
+    private void addRoot(InstanceView instance) {
         PartitionPlace input = writer.partition.place();
         InstanceValue.Builder root =
                 response.addValuesBuilder().setName("root").setStream(String.valueOf(input.name()));
@@ -115,6 +149,9 @@ final class InstanceAnswer {
             root.setMissing(
                     "its value was not kept; read it at " + input + "/" + instance.offset());
         }
+    }
+
+    private void addOutputs(InstanceView instance) {
         for (int stage = 0; stage < instance.graph().spec().stages().size(); stage++) {
             StageSpec spec = instance.graph().stage(stage);
             for (int output = 0; output < spec.outputs().size(); output++) {

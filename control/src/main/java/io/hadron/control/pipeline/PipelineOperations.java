@@ -55,6 +55,7 @@ public final class PipelineOperations {
     private static final int SCANNED_PER_REQUEST = 4_000;
 
     final StartSearches starts;
+    final EndWaiters waiters;
     private final PipelineWriter writer;
     private final Function<ObjectId, @Nullable String> problems;
 
@@ -64,6 +65,7 @@ public final class PipelineOperations {
                 new StartSearches(
                         id -> !writer.isEnded() && writer.metadata().pipeline(id) != null);
         this.problems = problems;
+        this.waiters = new EndWaiters(writer);
     }
 
     /** Returns why the pipeline cannot be used here now, or null. */
@@ -184,6 +186,9 @@ public final class PipelineOperations {
                 request.getAt(),
                 reply,
                 (_, view) -> {
+                    if (waiters.add(view, request, reply)) {
+                        return;
+                    }
                     InstancesResponse.Builder response = InstancesResponse.newBuilder();
                     InstanceAnswer answer = new InstanceAnswer(writer, response);
                     if (request.getExact()) {

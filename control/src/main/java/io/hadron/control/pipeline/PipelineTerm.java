@@ -97,7 +97,7 @@ public final class PipelineTerm {
         this.limits =
                 new LimitExchange(partition, writer.log, machine.limitShares(), writer::queueFlush);
         this.reports = new TaskReports(writer);
-        this.outputs = new OutputSender(writer, reports::outputsPlaced);
+        this.outputs = new OutputSender(writer, this::outputsPlaced);
         this.exports = new StateExports(writer, machine, outputs);
         this.imports = new StateImports(writer, machine);
         this.compactor = new LogCompactor(writer);
@@ -390,6 +390,7 @@ public final class PipelineTerm {
         outputs.run();
         exports.run();
         channels.values().forEach(WorkerChannel::send);
+        operations.waiters.endTurn();
         writer.write();
         deadlineMs = held ? wakeMs : Math.min(wakeMs, machine.nextDeadlineMs());
         deadline.set(deadlineMs);
@@ -403,6 +404,11 @@ public final class PipelineTerm {
                         && pumps.keySet().stream().allMatch(id -> problem(id) == null)
                 ? deadlineMs
                 : 0;
+    }
+
+    private void outputsPlaced() {
+        reports.outputsPlaced();
+        operations.waiters.outputsPlaced();
     }
 
     private void send(List<AssignedTask> tasks) {
@@ -443,6 +449,7 @@ public final class PipelineTerm {
         imports.end();
         times.close();
         reports.end();
+        operations.waiters.end();
         deadline.set(Long.MAX_VALUE);
         limits.endTerm();
         for (WorkerChannel channel : channels.values()) {

@@ -2,6 +2,7 @@ package io.hadron.control.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.control.pipeline.PipelineOperations;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.TransactionPost;
@@ -12,12 +13,14 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.BatchInfo;
 import io.hadron.core.pipeline.decide.PipelineInput;
+import io.hadron.core.replication.StopReason;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.ReservedHeaders;
+import io.hadron.proto.wire.PipelineAt;
 import io.hadron.proto.wire.PipelineFigures;
 import io.hadron.proto.wire.peer.EventMessage;
 import io.hadron.proto.wire.peer.TransactionMessage;
@@ -33,6 +36,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -187,6 +191,21 @@ final class ThreePartitions implements TransactionPost, AutoCloseable {
         PartitionBench bench = up.get(index);
         bench.clock.now = StreamClock.of(() -> Instant.now().plus(time));
         bench.on(bench.consumers.pipelines()::queueFlush);
+    }
+
+    /** Makes calls in one turn of a leader. */
+    void call(int index, BiConsumer<PipelineOperations, PipelineAt> calls) {
+        PartitionBench bench = up.get(index);
+        PipelineAt at =
+                PipelineAt.newBuilder()
+                        .setPipeline(schema.pipelines().iterator().next().id().value())
+                        .build();
+        bench.on(() -> calls.accept(bench.consumers.pipelines().operations(), at));
+    }
+
+    void endTerm(int index) {
+        PartitionBench bench = up.get(index);
+        bench.on(() -> bench.consumers.close(StopReason.DEPOSED));
     }
 
     PipelineFigures figures(int index) {

@@ -13,6 +13,8 @@ import io.hadron.client.admin.InstanceScope;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.PipelineInfo;
+import io.hadron.client.internal.ClientTools;
+import io.hadron.client.internal.pipeline.AwaitedInstance;
 import io.hadron.core.fields.PipelineFields;
 import io.hadron.core.fields.StageFields;
 import io.hadron.core.model.DurationText;
@@ -173,9 +175,12 @@ public final class PipelineRun {
 
     private Report<RunResult> follow(RunResult result, Trigger trigger, Duration wait) {
         String id = result.id();
-        InstanceInfo info;
+        AwaitedInstance instance;
         try {
-            info = admin().awaitEnd(name, id, wait, this::needsOperator).orElse(null);
+            instance =
+                    ClientTools.of(call.admin())
+                            .awaitOutputs(name, id, wait, this::needsOperator)
+                            .orElse(null);
         } catch (HadronException.NotFound e) {
             if (e.code() != ErrorCode.UNKNOWN_INSTANCE) {
                 throw e;
@@ -185,16 +190,17 @@ public final class PipelineRun {
                     none,
                     () -> Report.of(none).withFailure(withoutInstance(id, trigger).afterEffect()));
         }
-        if (info == null) {
+        if (instance == null) {
             return goesOn(
                     result,
                     "has not begun, because the pipeline has not read its event yet"
                             + obstacle(List.of()));
         }
-        return withOutputs(placed(info), wait);
+        return withOutputs(instance, wait);
     }
 
-    private Report<RunResult> withOutputs(InstanceInfo info, Duration wait) {
+    private Report<RunResult> withOutputs(AwaitedInstance instance, Duration wait) {
+        InstanceInfo info = placed(instance.info());
         if (!awaitRoom()) {
             return goesOn(
                     RunResult.of(name, info, null),
@@ -205,7 +211,7 @@ public final class PipelineRun {
         return orKnown(
                 result,
                 () -> {
-                    addOutputs(outputs, info);
+                    addOutputs(outputs, info, instance);
                     return verdict(result, info, wait);
                 });
     }
@@ -303,7 +309,8 @@ public final class PipelineRun {
      * Adds the pipeline's {@code returns}, or else all outputs, in the form of a task's inputs. A
      * record that cannot be shown is null.
      */
-    private void addOutputs(Map<String, @Nullable Object> outputs, InstanceInfo info) {
+    private void addOutputs(
+            Map<String, @Nullable Object> outputs, InstanceInfo info, AwaitedInstance instance) {
         Map<String, List<@Nullable RecordPreview>> lists = new HashMap<>();
         List<String> returns = spec.texts(PipelineFields.RETURNS);
         for (InstanceInfo.Stage stage : info.stages()) {
@@ -312,11 +319,8 @@ public final class PipelineRun {
                     .forEach(output -> outputs.put(stage.name() + "." + output.name(), List.of()));
         }
         Set<String> warnings = new LinkedHashSet<>();
-        for (InstanceRecord value : admin().values(name, info.id())) {
-            if (value.name().equals(InstanceRecord.ROOT)
-                    || (!returns.isEmpty() && !returns.contains(value.name()))) {
-                continue;
-            }
+        for (InstanceRecord value :
+                instance.outputs().apply(output -> returns.isEmpty() || returns.contains(output))) {
             RecordPreview record = preview(value);
             if (record == null) {
                 warnings.add(value.name() + " is not shown: " + value.missing());

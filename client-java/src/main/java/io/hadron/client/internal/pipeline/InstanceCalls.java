@@ -11,6 +11,7 @@ import io.hadron.client.internal.net.Failures;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.InstanceRow;
 import io.hadron.proto.wire.InstanceStage;
+import io.hadron.proto.wire.InstanceValue;
 import io.hadron.proto.wire.InstancesRequest;
 import io.hadron.proto.wire.InstancesResponse;
 import io.hadron.proto.wire.PipelineHead;
@@ -21,14 +22,20 @@ import io.hadron.proto.wire.Welcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /** The calls about one instance. They wait for their answers. */
 record InstanceCalls(Lane lane, PipelineLeaders leaders, PipelineHead pipeline, InstanceName name) {
-    private static final long FIRST_LOOK_MS = 10;
+    /** A leader holds each look for this time, and answers at once when the instance ends. */
+    private static final long FIRST_LOOK_MS = 20;
+
     private static final long LONGEST_LOOK_MS = 250;
+
+    /** A node limits the open requests of a connection, and waits must leave room for work. */
+    private static final Semaphore WAITS = new Semaphore(256);
 
     private InstancesResponse ask(InstancesRequest.Builder request) {
         return leaders.await(() ->
@@ -51,23 +58,38 @@ record InstanceCalls(Lane lane, PipelineLeaders leaders, PipelineHead pipeline, 
     }
 
     List<InstanceRecord> values() {
+        return read(askValues());
+    }
+
+    private List<InstanceValue> askValues() {
         InstancesResponse answer = require(InstancesRequest.newBuilder().setValues(true));
         if (answer.getValuesCount() == 0) {
             throw HadronException.of(PipelineLeaders.tooOld("show the values of an instance"));
         }
+        return answer.getValuesList();
+    }
+
+    private List<InstanceRecord> read(List<InstanceValue> values) {
         try (ValueReader reader =
                 new ValueReader(
                         lane,
                         pipeline.getName() + "/" + name.partition() + "/" + name.offset(),
-                        answer.getValuesList())) {
+                        values)) {
             return reader.read();
         }
     }
 
-    Optional<InstanceInfo> awaitEnd(Duration time, Predicate<InstanceInfo> enough) {
-        long begunNanos = System.nanoTime();
+    /**
+     * @param outputs the leader also waits for the outputs, and sends them if they are small
+     */
+    Optional<AwaitedInstance> awaitEnd(
+            Duration time, Predicate<InstanceInfo> enough, boolean outputs) {
+        long endNanos =
+                System.nanoTime()
+                        + Math.min(TimeUnit.NANOSECONDS.convert(time), Long.MAX_VALUE / 2);
         for (long pauseMs = FIRST_LOOK_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_LOOK_MS)) {
-            InstancesResponse answer = ask(InstancesRequest.newBuilder());
+            long leftMs = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime() + 999_999);
+            InstancesResponse answer = look(Math.max(0, Math.min(pauseMs, leftMs)), outputs);
             Optional<InstanceInfo> info =
                     PipelinesFromWire.instances(name.partition(), answer).stream().findFirst();
             // An older node does not tell whether it has read the event.
@@ -75,12 +97,43 @@ record InstanceCalls(Lane lane, PipelineLeaders leaders, PipelineHead pipeline, 
                 throw name.unknown(pipeline);
             }
             if (info.filter(found -> found.ended() != null || enough.test(found)).isPresent()
-                    || Duration.ofNanos(System.nanoTime() - begunNanos).compareTo(time) >= 0
+                    || System.nanoTime() - endNanos >= 0
                     || Thread.currentThread().isInterrupted()) {
-                return info;
+                return info.map(
+                        found -> new AwaitedInstance(found, wanted -> outputs(answer, wanted)));
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs));
+            if (!answer.getWaited()) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs));
+            }
         }
+    }
+
+    private InstancesResponse look(long waitMs, boolean outputs) {
+        if (!WAITS.tryAcquire()) {
+            return ask(InstancesRequest.newBuilder());
+        }
+        try {
+            return ask(
+                    InstancesRequest.newBuilder()
+                            .setWaitMs((int) Math.min(waitMs, lane.requestTimeout().toMillis() / 2))
+                            .setOutputs(outputs));
+        } finally {
+            WAITS.release();
+        }
+    }
+
+    private List<InstanceRecord> outputs(InstancesResponse last, Predicate<String> wanted) {
+        boolean placed =
+                last.getValuesList().stream()
+                        .allMatch(value -> value.getStream().isEmpty() || value.getOffset() != -1);
+        List<InstanceValue> values =
+                last.getOutputs() && placed ? last.getValuesList() : askValues();
+        return read(
+                values.stream()
+                        .filter(value ->
+                                !value.getName().equals(InstanceRecord.ROOT)
+                                        && wanted.test(value.getName()))
+                        .toList());
     }
 
     PipelineOrderResponse order(PipelineOrderRequest.Builder request) {

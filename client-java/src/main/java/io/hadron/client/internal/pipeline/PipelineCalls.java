@@ -291,7 +291,12 @@ public final class PipelineCalls implements PipelineAdmin {
     @Override
     public Optional<InstanceInfo> awaitEnd(
             String pipeline, String id, Duration time, Predicate<InstanceInfo> enough) {
-        return one(head(pipeline), id).awaitEnd(time, enough);
+        return one(head(pipeline), id).awaitEnd(time, enough, false).map(AwaitedInstance::info);
+    }
+
+    public Optional<AwaitedInstance> awaitOutputs(
+            String pipeline, String id, Duration time, Predicate<InstanceInfo> enough) {
+        return one(head(pipeline), id).awaitEnd(time, enough, true);
     }
 
     private InstanceCalls one(PipelineHead pipeline, String id) {

@@ -397,6 +397,12 @@ public final class PipelineView {
         return instance == null ? null : new InstanceView(instance);
     }
 
+    /** As {@link #instance}, but null for one that rests on disk. */
+    public @Nullable InstanceView resident(long offset) {
+        PipelineInstance instance = pipeline.instances.resident().get(offset);
+        return instance == null ? null : new InstanceView(instance);
+    }
+
     /**
      * Returns the instances from this offset on, ascending: all of them, or those with a parked
      * stage.
