@@ -6,7 +6,7 @@ import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.unix.FileDescriptor;
 import java.util.concurrent.Executor;
 
-/** An event loop of the node. Each pass over its ready sockets is a {@link SendRound}. */
+/** An event loop of the node. Each pass over its ready sockets is a gathering {@link SendRound}. */
 final class SocketLoop extends SingleThreadIoEventLoop {
     SocketLoop(IoEventLoopGroup group, Executor executor, IoHandlerFactory handlers) {
         super(group, executor, loop -> new CloseWatch(handlers.newHandler(loop)));
@@ -19,7 +19,7 @@ final class SocketLoop extends SingleThreadIoEventLoop {
 
     @Override
     protected int runIo() {
-        try (var _ = SendRound.open()) {
+        try (var _ = SendRound.openGathering()) {
             return super.runIo();
         }
     }

@@ -45,7 +45,7 @@ final class CatchUpWatch implements StoreObserver {
     /** The acks and receipts of one commit share their writes to the sockets. */
     @Override
     public void completing(Runnable completions) {
-        try (var _ = SendRound.open()) {
+        try (var _ = SendRound.openGathering()) {
             next.completing(completions);
         }
     }

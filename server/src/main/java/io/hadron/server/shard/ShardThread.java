@@ -15,13 +15,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * A shard with its own thread. While that thread is idle, another thread may run a short task
  * itself ({@link #executeHere}), as one turn. This saves waking the shard's thread, which takes
- * most of the time when records arrive one at a time.
+ * most of the time when records arrive one at a time. In a gathering {@link SendRound}, all short
+ * tasks of the round are one turn.
  */
 public final class ShardThread extends Shard implements AutoCloseable {
+
+    /** A task in the inbox that another thread may run. */
+    private record ShortTask(Runnable task) implements Runnable {
+        @Override
+        public void run() {
+            task.run();
+        }
+    }
 
     private final Consumer<Throwable> onDefect;
     private final Thread thread;
     private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
+    private final Runnable gatheredTurn = this::runGathered;
+    private final Runnable runShortTasks = this::runShortTasks;
 
     /** The thread that runs the present turn. Only it may touch the shard's groups. */
     private final AtomicReference<@Nullable Thread> owner = new AtomicReference<>();
@@ -70,18 +81,39 @@ public final class ShardThread extends Shard implements AutoCloseable {
 
     @Override
     public void executeHere(Runnable task) {
-        if (parked
-                && !stopped
-                && inbox.isEmpty()
-                && owner.compareAndSet(null, Thread.currentThread())) {
-            // The round ends after the turn, so the shard is free again when answers arrive.
-            try (SendRound opened = SendRound.open()) {
-                round = opened;
-                runAsTurn(task);
-            }
-        } else {
+        if (SendRound.gathers(gatheredTurn)) {
+            inbox.add(new ShortTask(task));
+        } else if (!inbox.isEmpty() || !borrow(task)) {
             execute(task);
         }
+    }
+
+    /** If the shard is not idle, its owner finds the tasks before it rests. */
+    private void runGathered() {
+        if (!inbox.isEmpty()) {
+            boolean _ = borrow(runShortTasks);
+        }
+    }
+
+    /** Stops at a task that may take long, since no task may overtake another. */
+    private void runShortTasks() {
+        for (int i = 0; i < SendRound.MOST_TASKS && inbox.peek() instanceof ShortTask; i++) {
+            inbox.remove().run();
+            progressed();
+        }
+    }
+
+    /** Runs the task as a turn on the calling thread. Returns false if the shard is not idle. */
+    private boolean borrow(Runnable task) {
+        if (!parked || stopped || !owner.compareAndSet(null, Thread.currentThread())) {
+            return false;
+        }
+        // The round ends after the turn, so the shard is free again when answers arrive.
+        try (SendRound opened = SendRound.open()) {
+            round = opened;
+            runAsTurn(task);
+        }
+        return true;
     }
 
     private void runAsTurn(Runnable task) {

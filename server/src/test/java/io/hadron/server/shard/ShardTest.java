@@ -5,6 +5,7 @@ import static io.hadron.server.shard.RestingShards.awaitRest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.server.network.SendRound;
 import io.hadron.storage.memory.MemoryDisk;
 import io.hadron.storage.memory.MemoryStores;
 import java.util.ArrayList;
@@ -56,6 +57,56 @@ class ShardTest {
         assertThat(steps).containsExactly(thread(), "end of turn");
         assertThatThrownBy(shard::checkThread).hasMessageContaining("the shard");
         assertThat(defects).isEmpty();
+    }
+
+    @Test
+    void theShortTasksOfAGatheringRoundAreOneTurn() {
+        // A round stops gathering when this thread has lost its processor for a while.
+        await().until(() -> {
+            List<String> steps = new CopyOnWriteArrayList<>();
+            awaitRest(shard);
+            try (var _ = SendRound.openGathering()) {
+                shard.executeHere(() -> shard.atTurnEnd(() -> steps.add("end")));
+                shard.executeHere(() -> steps.add(thread()));
+            }
+            return steps.equals(List.of(thread(), "end"));
+        });
+    }
+
+    @Test
+    void aLongTaskKeepsItsPlaceAndItsThreadAmongGatheredOnes() {
+        List<String> steps = new CopyOnWriteArrayList<>();
+        try (var _ = SendRound.openGathering()) {
+            shard.executeHere(() -> {
+                steps.add("first");
+                shard.execute(() -> steps.add("posted on " + thread()));
+            });
+            shard.executeHere(() -> steps.add("second"));
+        }
+        await().until(() -> steps.size() == 3);
+        try (var _ = SendRound.openGathering()) {
+            shard.executeHere(() -> steps.add("third"));
+            shard.execute(() -> steps.add("long on " + thread()));
+            shard.executeHere(() -> steps.add("last"));
+        }
+
+        await().until(() -> steps.size() == 6);
+        assertThat(steps)
+                .containsSubsequence("first", "second", "third", "long on the shard", "last")
+                .contains("posted on the shard");
+    }
+
+    @Test
+    void aRoundWithTooManyTasksWakesTheShardBeforeItsEnd() {
+        List<Integer> steps = new CopyOnWriteArrayList<>();
+        try (var _ = SendRound.openGathering()) {
+            for (int i = 0; i <= SendRound.MOST_TASKS; i++) {
+                int number = i;
+                shard.executeHere(() -> steps.add(number));
+            }
+            await().until(() -> steps.size() > SendRound.MOST_TASKS);
+        }
+        assertThat(steps).isSorted();
     }
 
     @Test
@@ -148,7 +199,11 @@ class ShardTest {
                                                 }
                                                 done.countDown();
                                             };
-                                    if (here) {
+                                    if (here && n % 3 == 0) {
+                                        try (var _ = SendRound.openGathering()) {
+                                            shard.executeHere(task);
+                                        }
+                                    } else if (here) {
                                         shard.executeHere(task);
                                     } else {
                                         shard.execute(task);
