@@ -9,7 +9,8 @@ import java.util.Objects;
  *
  * @param batchDelay longest time that a record waits for others to fill its batch. Records wait
  *     while an earlier batch of their partition is unacknowledged, and up to a few milliseconds in
- *     a steady flow. An idle publisher sends at once.
+ *     a steady flow. An idle publisher sends at once. While the nodes fall behind on many
+ *     partitions, a record may wait longer, for an earlier batch of its own partition.
  * @param batchBytes size at which a batch is sent, in bytes; 1 KiB to 64 MiB. A larger record is
  *     sent in a batch of its own.
  * @param bufferBytes memory for unacknowledged records, in bytes; at least twice {@code batchBytes}

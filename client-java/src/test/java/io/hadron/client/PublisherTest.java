@@ -61,6 +61,31 @@ class PublisherTest {
     }
 
     @Test
+    void manyUnansweredPartitionsCollectTheirRecordsAndHoldNoOtherBack() {
+        int slow = 600;
+        broker.stream("shop/wide", slow + 1).onProduce =
+                batch -> batch.values().contains("quick") ? OnProduce.APPLY : OnProduce.IGNORE;
+        Publisher publisher = client.publisher("shop/wide");
+        List<CompletableFuture<Receipt>> receipts = new ArrayList<>();
+        for (int i = 0; i < slow; i++) {
+            receipts.add(publisher.publishAsync(Event.record(null, "0").partition(i)));
+        }
+        await().until(() -> broker.produceRequests.get() == slow);
+
+        for (String value : numbers(1, 6)) {
+            receipts.add(publisher.publishAsync(Event.record(null, value).partition(0)));
+            publisher.publish(Event.record(null, "quick").partition(slow));
+        }
+        assertThat(broker.produceRequests).hasValue(slow + 5);
+
+        broker.onProduce = batch -> OnProduce.APPLY;
+        broker.hangUp();
+        receipts.forEach(CompletableFuture::join);
+        assertThat(broker.values("shop/wide", 0)).isEqualTo(numbers(0, 6));
+        assertThat(broker.batches("shop/wide", 0)).isEqualTo(2);
+    }
+
+    @Test
     void sameKeyMeansSamePartition() {
         Publisher publisher = client.publisher("shop/orders");
         int partition = publisher.publish(Event.record("anna", "1")).partition();

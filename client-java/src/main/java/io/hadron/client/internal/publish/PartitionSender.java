@@ -105,8 +105,9 @@ final class PartitionSender {
         return inFlight.isEmpty();
     }
 
-    boolean nothingInFlight() {
-        return inFlight.isEmpty();
+    /** Returns the number of unacknowledged batches. */
+    int inFlight() {
+        return inFlight.size();
     }
 
     /** Returns the batches that no node has stored. Their records move to the new partitions. */

@@ -32,6 +32,9 @@ final class SendLoop {
     private static final long LONGEST_TICK_MS = 250;
     private static final long SHORTEST_TICK_MS = 10;
 
+    /** The partitions that wait for an answer share this many batches, with at least one each. */
+    static final int SHARED_IN_FLIGHT = 1_024;
+
     private final Lane lane;
     private final StreamName stream;
     private final PublisherOptions options;
@@ -50,6 +53,10 @@ final class SendLoop {
 
     private volatile long timerNanos;
     private volatile boolean armed;
+
+    /** No new batch is due before this time, unless it is full. */
+    private volatile long gapEndNanos = System.nanoTime();
+
     private @Nullable ScheduledFuture<?> timer;
     private boolean ticking;
     private boolean succeeded;
@@ -156,14 +163,16 @@ final class SendLoop {
     }
 
     /**
-     * Makes the event loop check a partition within 1 ms. Does nothing if a timer is due by then.
-     * Any thread.
+     * Makes the event loop check a partition within 1 ms, or at the end of the present gap. Does
+     * nothing if a timer is due by then. Any thread.
      */
     void signalSoon(PartitionSender sender) {
         signalled.add(sender);
         // Read the timer after adding the signal: the timer clears the flag before it reads the
         // signals.
-        if (timerNanos - System.nanoTime() > SendPace.SHORT_GAP_NANOS || !armed) {
+        long due = timerNanos;
+        if ((due - gapEndNanos > 0 && due - System.nanoTime() > SendPace.SHORT_GAP_NANOS)
+                || !armed) {
             wake();
         }
     }
@@ -180,20 +189,25 @@ final class SendLoop {
         takeSignalled();
         long now = System.nanoTime();
         long next = Long.MAX_VALUE;
-        boolean overlaps = anyInFlight();
+        int unanswered = partitionsInFlight();
+        boolean overlaps = unanswered > 0;
+        int share = Math.max(1, SHARED_IN_FLIGHT / Math.max(1, unanswered));
         for (int i = 0; i < active.size(); i++) {
             PartitionSender sender = active.get(i);
             sender.advance();
             for (Batch full = sender.takeNext(false); full != null; full = sender.takeNext(false)) {
                 sender.send(full);
             }
-            next = Math.min(next, untilDue(sender, now, overlaps));
+            if (sender.inFlight() < share) {
+                next = Math.min(next, untilDue(sender, now, overlaps));
+            }
         }
         if (next <= 0) {
-            sendOpen(now, overlaps);
+            sendOpen(now, overlaps, share);
         } else if (next != Long.MAX_VALUE) {
             arm(now + next);
         }
+        gapEndNanos = pace.notBeforeNanos(overlaps);
         BooleanSupplier waiting = turnEnd;
         if (waiting != null && waiting.getAsBoolean()) {
             turnEnd = null;
@@ -223,13 +237,12 @@ final class SendLoop {
         return idle;
     }
 
-    private boolean anyInFlight() {
+    private int partitionsInFlight() {
+        int count = 0;
         for (int i = 0; i < active.size(); i++) {
-            if (!active.get(i).nothingInFlight()) {
-                return true;
-            }
+            count += active.get(i).inFlight() > 0 ? 1 : 0;
         }
-        return false;
+        return count;
     }
 
     private long untilDue(PartitionSender sender, long now, boolean overlaps) {
@@ -237,7 +250,7 @@ final class SendLoop {
             return Long.MAX_VALUE;
         }
         long opened = sender.queue().openedNanos();
-        boolean idle = sender.nothingInFlight() && bursts.get() == 0;
+        boolean idle = sender.inFlight() == 0 && bursts.get() == 0;
         return opened == Long.MIN_VALUE
                 ? Long.MAX_VALUE
                 : clock.untilDue(now, opened, idle, pace.notBeforeNanos(overlaps));
@@ -246,13 +259,16 @@ final class SendLoop {
     /**
      * Sends all open batches as soon as one is due, so that they share a flush here and a sync on
      * the node.
+     *
+     * @param share a partition with this many unanswered batches keeps its open one. A node pays
+     *     for each batch, so a backlog is better kept here, where its records join one batch
      */
-    private void sendOpen(long now, boolean overlaps) {
+    private void sendOpen(long now, boolean overlaps, int share) {
         int records = 0;
         long oldest = Long.MIN_VALUE;
         long youngest = Long.MAX_VALUE;
         for (int i = 0; i < active.size(); i++) {
-            Batch batch = active.get(i).takeNext(true);
+            Batch batch = active.get(i).takeNext(active.get(i).inFlight() < share);
             if (batch != null) {
                 records += batch.records();
                 oldest = Math.max(oldest, now - batch.openedNanos());
