@@ -24,6 +24,17 @@ final class EntryPusher {
      */
     private static final int NOTICES = 2;
 
+    /**
+     * The repeat of a notice waits this many ticks. So does the first notice of a log that is
+     * written steadily.
+     */
+    static final int LATE_TICKS = 10;
+
+    /**
+     * A log counts as steadily written after this many notices that its next entries made needless.
+     */
+    static final int NEEDLESS_NOTICES = 4;
+
     private final ReplicaContext context;
     private final ReplicaLog log;
     private final long term;
@@ -44,6 +55,7 @@ final class EntryPusher {
     void begin(PeerProgress peer, long shared) {
         peer.quietTicks = 0;
         peer.toldCommit = 0;
+        peer.noticeTicks = 0;
         if (shared < log.lowMark()) {
             peer.rewind(0);
             peer.state = State.OFFERING;
@@ -129,7 +141,11 @@ final class EntryPusher {
      */
     private Entries entries(PeerProgress peer, long prevTerm, long entryTerm, long base, long end) {
         long commitEnd = log.committedEnd();
+        if (peer.noticesLeft > 0) {
+            peer.needlessNotices++;
+        }
         told(peer, commitEnd);
+        peer.noticeTicks = peer.needlessNotices >= NEEDLESS_NOTICES ? LATE_TICKS : 0;
         boolean onlyVerifies = base == end && entryTerm == prevTerm;
         TermKind kind = onlyVerifies ? TermKind.BATCH : log.terms().kindAt(base);
         return new Entries(
@@ -147,14 +163,23 @@ final class EntryPusher {
         if (!established || peer.next < log.endOffset()) {
             return;
         }
-        if (hasNewsFor(peer)) {
+        boolean news = hasNewsFor(peer);
+        if (!news && peer.noticesLeft == 0) {
+            return;
+        }
+        if (peer.toldLowMark >= log.lowMark() && --peer.noticeTicks > 0) {
+            return;
+        }
+        if (news) {
             told(peer, log.committedEnd());
             peer.noticesLeft = NOTICES;
         }
-        if (peer.noticesLeft > 0) {
-            peer.noticesLeft--;
-            context.send(peer.id, new CommitNotice(term, log.committedEnd(), log.lowMark()));
+        peer.noticesLeft--;
+        peer.noticeTicks = LATE_TICKS;
+        if (peer.noticesLeft == 0) {
+            peer.needlessNotices = 0;
         }
+        context.send(peer.id, new CommitNotice(term, log.committedEnd(), log.lowMark()));
     }
 
     private boolean hasNewsFor(PeerProgress peer) {

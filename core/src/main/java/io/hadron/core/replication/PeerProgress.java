@@ -83,6 +83,12 @@ final class PeerProgress {
     long toldLowMark;
     int noticesLeft;
 
+    /** The ticks until the next notice is due. */
+    int noticeTicks;
+
+    /** The notices that new entries have followed closely, since the log was last at rest. */
+    int needlessNotices;
+
     /** The end that a learner must acknowledge before it may count. */
     long learnerTarget;
 

@@ -275,11 +275,43 @@ class EstablishedLeaderTest {
         assertThat(machine.step(new ReplicationTick()))
                 .containsExactly(
                         send(B, new CommitNotice(1, 1, 0)), send(C, new CommitNotice(1, 1, 0)));
-        assertThat(machine.step(new ReplicationTick())).hasSize(2);
+        assertThat(ticksToNotice(machine)).isEqualTo(EntryPusher.LATE_TICKS);
         assertThat(machine.isRestless()).isFalse();
         machine.step(new Trimmed(1));
         assertThat(machine.step(new ReplicationTick()))
                 .contains(send(B, new CommitNotice(1, 1, 1)));
+    }
+
+    @Test
+    void aLogThatIsWrittenSteadilySendsNoNoticesUntilItPauses() {
+        var machine = rested();
+        long end = 1;
+        for (int i = 0; i < EntryPusher.NEEDLESS_NOTICES; i++) {
+            commitOne(machine, end++);
+            assertThat(ticksToNotice(machine)).isOne();
+        }
+        commitOne(machine, end++);
+        assertThat(ticksToNotice(machine)).isEqualTo(EntryPusher.LATE_TICKS);
+        assertThat(ticksToNotice(machine)).isEqualTo(EntryPusher.LATE_TICKS);
+        assertThat(machine.isRestless()).isFalse();
+        commitOne(machine, end);
+        assertThat(ticksToNotice(machine)).isOne();
+    }
+
+    private static void commitOne(ReplicationMachine machine, long base) {
+        write(machine, 1, base + 1);
+        read(machine, B, 1, base, base + 1);
+        read(machine, C, 1, base, base + 1);
+        machine.step(ack(B, 1, 1, base + 1));
+        machine.step(ack(C, 1, 2, base + 1));
+    }
+
+    private static int ticksToNotice(ReplicationMachine machine) {
+        int ticks = 1;
+        while (machine.step(new ReplicationTick()).isEmpty()) {
+            assertThat(++ticks).isLessThan(100);
+        }
+        return ticks;
     }
 
     @Test
