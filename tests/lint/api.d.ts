@@ -913,6 +913,8 @@ export interface GroupSpec {
   laterWithin?: string;
   /** A message that is not settled in this time goes to another consumer. */
   ackTimeout?: string;
+  /** The time in which an ack that nobody awaits is durable. A crash repeats the messages of this time. */
+  commitWithin?: string;
   /** The most unfinished messages of one partition. By default 1000000, or 100000 with ordering: key. */
   maxOutstanding?: number;
   /** The stream that gets the messages that are given up. */

@@ -229,7 +229,17 @@ public final class ChannelTable {
         if (channel != null) {
             channel.close();
             leader.step(new ConsumerInput.MemberLeft(channel.group(), member, lost));
+            leader.stopHolding();
             left(channel.group());
+        }
+    }
+
+    /** Runs the action once the acks of all closed channels are durable, or the term has ended. */
+    public void afterClosed(Runnable action) {
+        if (leader.isLeading()) {
+            leader.afterCommit(action, action);
+        } else {
+            action.run();
         }
     }
 

@@ -195,12 +195,23 @@ public final class ConsumerController implements LogListener, PartitionListener 
     }
 
     @Override
+    public void termMayEnd() {
+        if (isLeading() && journal.badRow() == null) {
+            groups.leader.stopHolding();
+            groups.appendAll();
+        }
+    }
+
+    @Override
     public void stopServing(long term, StopReason reason) {
         leadership.logStopped(reason);
     }
 
     /** Stops for good, as the partition is deleted or the node stops. */
     public void close(StopReason reason) {
+        if (reason == StopReason.SHUTDOWN && log.isServing()) {
+            termMayEnd();
+        }
         log.close(reason);
         partition.attach(null);
         journal.close();

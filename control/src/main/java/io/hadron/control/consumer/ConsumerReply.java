@@ -12,10 +12,12 @@ interface ConsumerReply {
     /** For inputs that no request waits for. */
     ConsumerReply NONE = new ConsumerReply() {};
 
+    long AWAITED = -1;
+
     /** The outcome, which is durable. For a settle request: the refusal of the whole request. */
     default void outcome(ConsumerOutcome outcome) {}
 
-    /** The results of a settle request, which are durable. */
+    /** The results of a settle request. They are durable if the request is awaited. */
     default void settled(List<SettleItemResult> results) {}
 
     /** The controller does not lead, or the term ended before the outcome was durable. */
@@ -27,8 +29,11 @@ interface ConsumerReply {
      */
     default void decided(List<SettleItemResult> results) {}
 
-    /** False if no caller waits for the reply, so that its entries need no sync of their own. */
-    default boolean isAwaited() {
-        return true;
+    /**
+     * Returns the time in which the input's entries must be committed, if {@link #settled} need not
+     * wait for that; or {@link #AWAITED}.
+     */
+    default long commitWithinMs() {
+        return AWAITED;
     }
 }

@@ -115,6 +115,10 @@ final class GroupDriver implements LogMachine {
                         leader.step(
                                 new ConsumerInput.LanesCommitted(
                                         moved.group(), moved.promotions()));
+                case ConsumerEffect.ReservationRenewed renewed ->
+                        leader.step(
+                                new ConsumerInput.ReservationCommitted(
+                                        renewed.group(), renewed.generation(), renewed.end()));
                 case ConsumerEffect.CreditChanged change -> channels.changeCredit(change);
                 case ConsumerEffect.EpochStarted epoch -> {
                     pump.forget(epoch.group());

@@ -2,6 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.consumer.UnwrittenEntries.Urgency;
 import io.hadron.control.journal.ConsumerJournal;
+import io.hadron.control.log.ProgressPace;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Failures;
 import io.hadron.control.shard.MachineDeadline;
@@ -12,7 +13,6 @@ import io.hadron.control.stream.Compaction;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.core.consumer.ConsumerMachine;
-import io.hadron.core.consumer.EarlyPushes;
 import io.hadron.core.consumer.model.ConsumerEffect;
 import io.hadron.core.consumer.model.ConsumerInput;
 import io.hadron.core.consumer.model.ConsumerStep;
@@ -22,6 +22,7 @@ import io.hadron.core.consumer.model.HeadLimit;
 import io.hadron.core.consumer.model.ScreenedBatches;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.replication.StopReason;
 import io.hadron.proto.ErrorCode;
@@ -47,6 +48,9 @@ final class LeadingMachine {
     /** From this feature level on, attempts count when messages are taken. */
     private static final int TAKES_LEVEL = 2;
 
+    /** A hand-out and its take wait at least this long for their ack. */
+    private static final long LEAST_HOLD_MS = 50;
+
     /** The following groups that the last install has found paused. */
     final Set<ObjectId> pausedAtSource = new TreeSet<>();
 
@@ -59,7 +63,8 @@ final class LeadingMachine {
     private final IntSupplier featureLevel;
     private final Performer performer;
     private final PendingEffects pending = new PendingEffects();
-    private final EarlyPushes early = new EarlyPushes();
+    private final PushOrder pushes = new PushOrder();
+    private final ProgressPace pace;
     private final UnwrittenEntries entries;
     private final MachineDeadline deadline;
     private boolean leading;
@@ -99,7 +104,8 @@ final class LeadingMachine {
         this.clock = services.clock();
         this.featureLevel = services.logs()::featureLevel;
         this.performer = performer;
-        this.entries = new UnwrittenEntries(journal, stored, shard, clock, this::queueFlush);
+        this.pace = services.logs().pace();
+        this.entries = new UnwrittenEntries(journal, stored, shard, clock, pace, this::queueFlush);
         this.deadline = new MachineDeadline(shard, clock, this::due);
     }
 
@@ -126,7 +132,7 @@ final class LeadingMachine {
         leading = false;
         pending.clear();
         entries.clear();
-        early.clear();
+        pushes.clear();
         deadline.set(Long.MAX_VALUE);
     }
 
@@ -308,18 +314,16 @@ final class LeadingMachine {
                 delivers = true;
                 performer.handedOut(deliver);
             }
-            if (early.admits(effect)) {
-                performNow(effect, batches, reply);
-            } else {
-                entries.need(urgencyOf(effect, step, reply));
-                pending.add(
-                        () -> performLater(effect, batches, reply),
-                        () -> drop(effect, batches, reply));
-            }
+            route(effect, step, batches, reply);
         }
         entries.add(step.entries());
-        if (early.isNearlyFull() || (step.effects().isEmpty() && !step.entries().isEmpty())) {
+        if (step.effects().isEmpty() && !step.entries().isEmpty()) {
             entries.need(Urgency.AWAITED);
+        } else if (!step.entries().isEmpty()) {
+            entries.holdAtMost(
+                    Math.max(
+                            LEAST_HOLD_MS,
+                            pace.holdMs(GroupSpec.DEFAULT_COMMIT_WITHIN.toMillis())));
         }
         if (!delivers) {
             batches.forEach(batch -> batch.payload().release());
@@ -327,17 +331,43 @@ final class LeadingMachine {
         queueFlush();
     }
 
-    private static Urgency urgencyOf(
-            ConsumerEffect effect, ConsumerStep step, ConsumerReply reply) {
-        return switch (effect) {
-            case ConsumerEffect.CommitApplied _ -> Urgency.APPLIED;
-            case ConsumerEffect.SettleReply _ when !reply.isAwaited() -> Urgency.UNAWAITED;
-            // The answer to a grant of credit goes to nobody.
-            case ConsumerEffect.Reply _
-                    when reply.equals(ConsumerReply.NONE) && step.entries().isEmpty() ->
-                    Urgency.EARLY;
-            default -> Urgency.AWAITED;
-        };
+    private void route(
+            ConsumerEffect effect,
+            ConsumerStep step,
+            List<StoredBatch> batches,
+            ConsumerReply reply) {
+        boolean ordered =
+                effect instanceof ConsumerEffect.Deliver
+                        || effect instanceof ConsumerEffect.Barrier;
+        if (effect instanceof ConsumerEffect.SettleReply answer
+                && !answer.early()
+                && reply.commitWithinMs() != ConsumerReply.AWAITED) {
+            entries.holdAtMost(log.isHandingOver() ? 0 : pace.holdMs(reply.commitWithinMs()));
+            performer.perform(effect, batches, reply);
+            return;
+        }
+        if (effect.isEarly() && (!ordered || pushes.isEmpty())) {
+            performer.perform(effect, batches, reply);
+            return;
+        }
+        if (effect instanceof ConsumerEffect.Reply
+                && reply.equals(ConsumerReply.NONE)
+                && step.entries().isEmpty()) {
+            return; // the answer to a grant of credit goes to nobody
+        }
+        Runnable perform = () -> performer.perform(effect, batches, reply);
+        Runnable drop = () -> drop(effect, batches, reply);
+        if (effect.isEarly()) {
+            pushes.add(perform, drop).run();
+            return;
+        }
+        entries.need(
+                effect instanceof ConsumerEffect.CommitApplied ? Urgency.APPLIED : Urgency.AWAITED);
+        if (ordered) {
+            pending.add(pushes.add(perform, drop), () -> {});
+        } else {
+            pending.add(perform, drop);
+        }
     }
 
     /** Runs an action when the whole log is committed, or {@code drop} if the term ends first. */
@@ -354,21 +384,6 @@ final class LeadingMachine {
                 .build();
     }
 
-    private void performNow(ConsumerEffect effect, List<StoredBatch> batches, ConsumerReply reply) {
-        if (effect instanceof ConsumerEffect.Deliver deliver) {
-            pending.add(() -> early.committed(deliver), () -> {});
-        }
-        performer.perform(effect, batches, reply);
-    }
-
-    private void performLater(
-            ConsumerEffect effect, List<StoredBatch> batches, ConsumerReply reply) {
-        if (effect instanceof ConsumerEffect.Deliver || effect instanceof ConsumerEffect.Barrier) {
-            early.pushed();
-        }
-        performer.perform(effect, batches, reply);
-    }
-
     /** The term has ended before the effect: releases its batches, or fails its request. */
     private void drop(ConsumerEffect effect, List<StoredBatch> batches, ConsumerReply reply) {
         switch (effect) {
@@ -379,6 +394,7 @@ final class LeadingMachine {
                     ConsumerEffect.CommitApplied _,
                     ConsumerEffect.Barrier _,
                     ConsumerEffect.LanesMoved _,
+                    ConsumerEffect.ReservationRenewed _,
                     ConsumerEffect.CreditChanged _,
                     ConsumerEffect.EpochStarted _,
                     ConsumerEffect.MemberDismissed _ -> {}
@@ -405,7 +421,10 @@ final class LeadingMachine {
             flushQueued = false;
             return;
         }
-        stored.machine().countsTakes(featureLevel.getAsInt() >= TAKES_LEVEL);
+        int level = featureLevel.getAsInt();
+        stored.machine().countsTakes(level >= TAKES_LEVEL);
+        // The next leader would have all reserved messages confirmed one by one.
+        stored.machine().reservesWidely(level >= FeatureLevel.HANDLERS && !log.isHandingOver());
         stored.machine().wallAhead(clock.wallAheadMs());
         performer.handOut();
         // Inputs up to here are part of this flush; later ones may queue the next.
@@ -423,6 +442,12 @@ final class LeadingMachine {
     /** Appends the entries that were held back. */
     void appendAll() {
         entries.appendAll();
+    }
+
+    /** Has the progress that was held back written at the end of this turn. */
+    void stopHolding() {
+        entries.need(Urgency.AWAITED);
+        queueFlush();
     }
 
     private void due() {

@@ -36,7 +36,7 @@ public final class Settlements {
         this.traffic = traffic;
     }
 
-    /** Settles messages, and answers when the settlements are durable. */
+    /** Settles messages, and answers when the settlements are durable, unless no caller waits. */
     public void settle(long member, SettleRequest request, Reply<SettleResponse> reply) {
         long received = controller.partition().shard().nanoTime();
         DeliveryChannel channel = controller.channels().get(member);
@@ -79,6 +79,8 @@ public final class Settlements {
             return;
         }
         giveCreditBack(channel, items);
+        long withinMs =
+                request.getUnawaited() ? commitWithinMs(channel, items) : ConsumerReply.AWAITED;
         controller
                 .leader()
                 .step(
@@ -86,8 +88,8 @@ public final class Settlements {
                                 channel.group(), member, items, laterWithinMs(channel), keptMs()),
                         new ConsumerReply() {
                             @Override
-                            public boolean isAwaited() {
-                                return !request.getUnawaited();
+                            public long commitWithinMs() {
+                                return withinMs;
                             }
 
                             @Override
@@ -112,6 +114,23 @@ public final class Settlements {
                                 reply.fail(failure);
                             }
                         });
+    }
+
+    /**
+     * Only plain acks and takes may wait. An ordered group must not repeat a message after a later
+     * one.
+     */
+    private long commitWithinMs(DeliveryChannel channel, List<SettleItem> items) {
+        for (SettleItem item : items) {
+            if (item.kind() != SettleItem.SettleAction.ACK
+                    && item.kind() != SettleItem.SettleAction.TAKE) {
+                return ConsumerReply.AWAITED;
+            }
+        }
+        SchemaObject.GroupInfo group = controller.partition().metadata().group(channel.group());
+        return group == null || group.spec().isOrdered()
+                ? 0
+                : group.spec().commitWithin().toMillis();
     }
 
     private long keptMs() {

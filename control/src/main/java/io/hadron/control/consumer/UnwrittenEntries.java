@@ -1,6 +1,7 @@
 package io.hadron.control.consumer;
 
 import io.hadron.control.journal.ConsumerJournal;
+import io.hadron.control.log.ProgressPace;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.ShardTimer;
@@ -13,28 +14,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Entries that a leader has decided and not appended yet. Entries that no effect waits for stay
- * here for some milliseconds, so that the hand-out of a message, its take and its ack are mostly
- * one write. Shard thread only.
+ * here for a while, so that many hand-outs, takes and acks are one write. Shard thread only.
  */
 final class UnwrittenEntries {
     private static final int RECORD_BYTES = 4 << 20;
 
-    /** How soon entries must be durable. */
+    /** Bounds the memory of a partition whose members ack faster than it writes. */
+    private static final int MOST_HELD = 4_096;
+
+    /** How soon entries must be durable if an effect waits for them. */
     enum Urgency {
-        /** Hand-outs and takes, which wait for their acks. */
-        EARLY(50, true),
-        /** Acks that no caller awaits. The replicas get them with the next message. */
-        UNAWAITED(0, true),
         /** The end of a transaction, for which only its controller waits. */
-        APPLIED(5, false),
-        AWAITED(0, false);
+        APPLIED(5),
+        AWAITED(0);
 
         private final long holdMs;
-        private final boolean patient;
 
-        Urgency(long holdMs, boolean patient) {
+        Urgency(long holdMs) {
             this.holdMs = holdMs;
-            this.patient = patient;
         }
     }
 
@@ -42,11 +39,13 @@ final class UnwrittenEntries {
     private final StoredGroups stored;
     private final Shard shard;
     private final StreamClock clock;
+    private final ProgressPace pace;
     private final Runnable flush;
     private final List<ConsumerEntry> entries = new ArrayList<>();
-    private long holdMs = Urgency.EARLY.holdMs;
+    private boolean hasDue;
+    private long dueNanos;
     private boolean patient = true;
-    private long oldestNanos;
+    private boolean counted;
     private @Nullable ShardTimer timer;
     private long timerNanos;
 
@@ -61,25 +60,35 @@ final class UnwrittenEntries {
             StoredGroups stored,
             Shard shard,
             StreamClock clock,
+            ProgressPace pace,
             Runnable flush) {
         this.journal = journal;
         this.stored = stored;
         this.shard = shard;
         this.clock = clock;
+        this.pace = pace;
         this.flush = flush;
     }
 
     void add(List<ConsumerEntry> decided) {
-        if (entries.isEmpty() && !decided.isEmpty()) {
-            oldestNanos = shard.nanoTime();
-        }
         entries.addAll(decided);
     }
 
     /** Applies an urgency to all entries up to the next {@link #write}. */
     void need(Urgency urgency) {
-        holdMs = Math.min(holdMs, urgency.holdMs);
-        patient &= urgency.patient;
+        holdAtMost(urgency.holdMs);
+        patient = false;
+    }
+
+    /**
+     * Limits the time from now until all entries so far are appended. The earliest limit counts.
+     */
+    void holdAtMost(long ms) {
+        long nanos = shard.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+        if (!hasDue || nanos - dueNanos < 0) {
+            hasDue = true;
+            dueNanos = nanos;
+        }
     }
 
     /**
@@ -93,8 +102,9 @@ final class UnwrittenEntries {
                 clear();
                 return true;
             }
-            long leftMs = holdMs - TimeUnit.NANOSECONDS.toMillis(shard.nanoTime() - oldestNanos);
-            if (leftMs > 0) {
+            long leftMs = Math.ceilDiv(dueNanos - shard.nanoTime(), 1_000_000);
+            if (hasDue && leftMs > 0 && entries.size() < MOST_HELD) {
+                count(true);
                 flushWithin(leftMs);
                 return false;
             }
@@ -113,6 +123,13 @@ final class UnwrittenEntries {
         return true;
     }
 
+    private void count(boolean holds) {
+        if (counted != holds) {
+            counted = holds;
+            pace.count(holds ? 1 : -1);
+        }
+    }
+
     /** An effect without entries of its own still waits for the earlier ones. */
     private void hurryIfAwaited() {
         if (!patient) {
@@ -122,7 +139,7 @@ final class UnwrittenEntries {
 
     /** The timer outlives its entries, because each new timer wakes the shard's thread. */
     private void flushWithin(long delayMs) {
-        long dueNanos = oldestNanos + TimeUnit.MILLISECONDS.toNanos(holdMs);
+
         if (timer != null) {
             if (timerNanos - dueNanos <= 0) {
                 return;
@@ -159,7 +176,8 @@ final class UnwrittenEntries {
 
     void clear() {
         entries.clear();
-        holdMs = Urgency.EARLY.holdMs;
+        count(false);
+        hasDue = false;
         patient = true;
         snapshotOwed = false;
     }

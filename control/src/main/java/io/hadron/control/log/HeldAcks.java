@@ -36,7 +36,7 @@ final class HeldAcks {
     void held(NodeId to, Shard shard) {
         long now = shard.nanoTime();
         dueNanos.putIfAbsent(to, now + TimeUnit.MILLISECONDS.toNanos(HOLD_MS));
-        if (everPaused && now - pausedNanos < TimeUnit.MILLISECONDS.toNanos(HANDOVER_MS)) {
+        if (isPaused(now)) {
             release(to);
         } else {
             heldLately = true;
@@ -66,6 +66,10 @@ final class HeldAcks {
         pausedNanos = nowNanos;
         everPaused = true;
         release();
+    }
+
+    boolean isPaused(long nowNanos) {
+        return everPaused && nowNanos - pausedNanos < TimeUnit.MILLISECONDS.toNanos(HANDOVER_MS);
     }
 
     private void checkAfter(long delayMs, Shard shard) {

@@ -38,6 +38,12 @@ public interface LogListener {
     /** The group's state was replaced by a copy. The log is empty and starts at its low mark. */
     void replaced(StoredState state);
 
+    /**
+     * The leader's term may end soon, or in this turn. Entries that were held back can still be
+     * appended.
+     */
+    default void termMayEnd() {}
+
     /** Stop serving. The outcome of pending requests is unknown. */
     void stopServing(long term, StopReason reason);
 }

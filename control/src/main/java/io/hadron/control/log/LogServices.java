@@ -23,6 +23,7 @@ public final class LogServices {
     private final Remakes remakes = new Remakes();
     private final Runnable flush;
     private final HeldAcks held;
+    private final ProgressPace pace = new ProgressPace();
     private final Map<Shard, RestlessLogs> restless = new ConcurrentHashMap<>();
 
     /**
@@ -99,6 +100,10 @@ public final class LogServices {
     /** Flushes the messages that a turn of a shard has sent. */
     Runnable flush() {
         return flush;
+    }
+
+    public ProgressPace pace() {
+        return pace;
     }
 
     HeldAcks held() {

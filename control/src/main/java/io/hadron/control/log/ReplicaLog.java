@@ -150,6 +150,7 @@ public final class ReplicaLog {
     /** Applies the controller's designation of leader and followers. */
     public void designated(Designated designation) {
         shard.checkThread();
+        warnOfTerm(designation.term());
         others.update(
                 designation, services.self(), peer -> stepPeer(peer, services.peers().isUp(peer)));
         fullDisk.established(designation.establishedTerm());
@@ -192,6 +193,7 @@ public final class ReplicaLog {
             } else if (!loop.isClosed()
                     && !damage.isMuteIn(message.term())
                     && incoming.isComplete(from, message)) {
+                warnOfTerm(message.term());
                 trimHold.received(from, message);
                 PeerMessage taken =
                         fullDisk.holdsBack(this)
@@ -295,6 +297,18 @@ public final class ReplicaLog {
     public void expectHandover() {
         if (isLeader()) {
             services.held().pause(shard.nanoTime());
+            warnOfTerm(Long.MAX_VALUE);
+        }
+    }
+
+    /** Whether a log of this node has lately expected a handover. */
+    public boolean isHandingOver() {
+        return services.held().isPaused(shard.nanoTime());
+    }
+
+    private void warnOfTerm(long term) {
+        if (term > machine.fence() && isServing()) {
+            listener.termMayEnd();
         }
     }
 

@@ -300,7 +300,7 @@ final class PartitionBench implements AutoCloseable {
         return partition.log().gaveUp() != null || (partition.isServing() && consumersAre);
     }
 
-    private ReplicationInput.Designated designated(long term) {
+    ReplicationInput.Designated designated(long term) {
         ReplicaSet alone = ReplicaSet.of(SELF);
         return new ReplicationInput.Designated(
                 term, SELF, alone, term - 1, term == 1 ? ReplicaSet.NONE : alone, learners);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.control.journal.ConsumerJournal;
 import io.hadron.control.log.LogReader;
+import io.hadron.control.log.ProgressPace;
 import io.hadron.control.session.BufferPool;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.SteppedShard;
@@ -27,8 +28,10 @@ class UnwrittenEntriesTimerTest extends OnePartition {
                             new StoredGroups(),
                             timers,
                             bench.clock,
+                            new ProgressPace(),
                             flushes::incrementAndGet);
             entries.add(List.of(new ConsumerEntry.GroupRemoved(GROUP)));
+            entries.holdAtMost(50);
             assertThat(bench.ask(entries::write)).as("the entry is held back").isFalse();
             bench.on(entries::appendAll);
             assertThat(flushes).hasValue(0);

@@ -189,6 +189,11 @@ public final class ConsumerEntryCodec {
                 FieldCodec.writeRanges(out, e.waiting());
                 out.writeNumber(e.passed());
             }
+            case ConsumerEntry.Reserved e -> {
+                out.writeByte(27);
+                out.writeNumber(e.group().value());
+                out.writeNumber(e.end());
+            }
             case ConsumerEntry.Unparked e -> {
                 out.writeByte(16);
                 out.writeNumber(e.group().value());
@@ -248,6 +253,7 @@ public final class ConsumerEntryCodec {
             case 26 ->
                     new ConsumerEntry.Unmatched(
                             in.readObject(), FieldCodec.readRanges(in), in.readNumber());
+            case 27 -> new ConsumerEntry.Reserved(in.readObject(), in.readNumber());
             default ->
                     throw new MalformedConsumerDataException(
                             "log entry has the unknown type " + type);

@@ -63,9 +63,7 @@ final class ConsumerLeader {
                 .forEach(group -> last.put(group, DeadLetters.inLastAttempt(group, firstOffset)));
         turn.decide(new ConsumerEntry.TermBegun(term, turn.nowMs()));
         for (GroupState group : state.groups()) {
-            GroupLeader leader = new GroupLeader();
-            leader.uncertainTo(
-                    Math.min(committedEnd, group.head() + ConsumerLimits.UNCERTAIN_OFFSETS));
+            GroupLeader leader = new GroupLeader(new PushReservation(group, committedEnd));
             leader.firstNumber(group.nextNumber());
             leaders.put(group.id(), leader);
         }
@@ -97,6 +95,7 @@ final class ConsumerLeader {
             case ConsumerInput.CountLost in -> Tombstones.countLost(turn, in);
             case ConsumerInput.CountTombstones in -> Tombstones.count(turn, in);
             case ConsumerInput.LanesCommitted in -> desk.lanesCommitted(in);
+            case ConsumerInput.ReservationCommitted in -> desk.reservationCommitted(in);
             case ConsumerInput.LogAdvanced in ->
                     committedEnd = Math.max(committedEnd, in.committedEnd());
             case ConsumerInput.LogTrimmed in -> trim(turn, in.firstOffset());
@@ -138,17 +137,11 @@ final class ConsumerLeader {
     }
 
     ConsumerStep deliver(
-            DeliveryPlan plan,
-            OffsetRanges records,
-            long readTo,
-            boolean countsTakes,
-            boolean compacted,
-            long nowMs) {
+            DeliveryPlan plan, OffsetRanges records, long readTo, HandOut.Rules rules, long nowMs) {
         Turn turn = new Turn(state, clock.advance(nowMs));
         GroupState group = state.group(plan.group());
         if (close(plan) && group != null) {
-            new HandOut(turn, group, leader(plan.group()), plan, countsTakes, compacted)
-                    .deliver(records, readTo);
+            new HandOut(turn, group, leader(plan.group()), plan, rules).deliver(records, readTo);
         }
         return turn.done();
     }

@@ -2,6 +2,7 @@ package io.hadron.core.consumer;
 
 import io.hadron.core.consumer.model.ConsumerEntry;
 import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.consumer.model.ConsumerLimits;
 import io.hadron.core.consumer.model.ConsumerStep;
 import io.hadron.core.consumer.model.DeliveryPlan;
 import io.hadron.core.consumer.model.GroupProgress;
@@ -41,6 +42,7 @@ public final class ConsumerMachine {
     private @Nullable ConsumerLeader leader;
     private boolean countsTakes;
     private boolean compacted;
+    private int mostReserved = ConsumerLimits.LEAST_RESERVED;
     private long entriesSinceSnapshot;
     private long bytesSinceSnapshot;
 
@@ -119,6 +121,14 @@ public final class ConsumerMachine {
     }
 
     /**
+     * Sets whether a reservation may exceed {@link ConsumerLimits#LEAST_RESERVED}, which needs
+     * feature level 19. If not, the next delivery gives the excess up.
+     */
+    public void reservesWidely(boolean allowed) {
+        mostReserved = allowed ? ConsumerLimits.MOST_RESERVED : ConsumerLimits.LEAST_RESERVED;
+    }
+
+    /**
      * Sets whether the log has key compaction, or copied gaps. A first delivery may then reach
      * beyond its plan, with at most as many records as the plan has offsets.
      */
@@ -191,7 +201,13 @@ public final class ConsumerMachine {
      *     the plan, unless the stream is {@link #compacted}
      */
     public ConsumerStep deliver(DeliveryPlan plan, OffsetRanges records, long readTo, long nowMs) {
-        return leading().deliver(plan, records, readTo, countsTakes, compacted, nowMs);
+        return leading()
+                .deliver(
+                        plan,
+                        records,
+                        readTo,
+                        new HandOut.Rules(countsTakes, compacted, mostReserved),
+                        nowMs);
     }
 
     /** Cancels a plan, for example after a failed read. Its offsets can be planned again. */

@@ -102,6 +102,7 @@ final class ConsumerState {
                     require(e.group()).letters().renew(e.generation());
             case ConsumerEntry.TombstonesPassed e -> Tombstones.apply(require(e.group()), e);
             case ConsumerEntry.Unmatched e -> require(e.group()).unmatched(e);
+            case ConsumerEntry.Reserved e -> require(e.group()).reserved(e.end());
             case ConsumerEntry.Locked e -> require(e.group()).locked(e);
             case ConsumerEntry.Unlocked e -> {
                 saw(e.atMs());

@@ -59,6 +59,7 @@ final class Following {
         if (!progress.equals(read(group))) {
             turn.decide(new ConsumerEntry.ProgressInstalled(group.id(), progress));
             leader.openPlan(null);
+            leader.reservation.moved();
         }
         return ConsumerOutcome.DONE;
     }

@@ -42,7 +42,9 @@ final class GroupDesk {
             if (group != null) {
                 DeadLetters.giveUpExhausted(turn, group, before);
             } else {
-                leaders.put(input.group(), new GroupLeader());
+                leaders.put(
+                        input.group(),
+                        new GroupLeader(new PushReservation(group(turn, input.group()), 0)));
             }
         }
         return ConsumerOutcome.DONE;
@@ -123,6 +125,7 @@ final class GroupDesk {
         Seeking.move(turn, group, input);
         leader(group.id()).takeBackFrom(Long.MAX_VALUE);
         leader(group.id()).wakeAll();
+        leader(group.id()).reservation.moved();
         leader(group.id()).suspects.clear();
         leader(group.id()).openPlan(null);
         turn.effect(new ConsumerEffect.EpochStarted(group.id(), group.epoch(), group.head()));
@@ -173,6 +176,13 @@ final class GroupDesk {
         GroupLeader leader = leaders.get(input.group());
         if (leader != null) {
             leader.committedPromotions(input.promotions());
+        }
+    }
+
+    void reservationCommitted(ConsumerInput.ReservationCommitted input) {
+        GroupLeader leader = leaders.get(input.group());
+        if (leader != null) {
+            leader.reservation.committed(input);
         }
     }
 }

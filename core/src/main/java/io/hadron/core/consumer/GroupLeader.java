@@ -36,6 +36,7 @@ final class GroupLeader {
     }
 
     final SuspectMessages suspects = new SuspectMessages();
+    final PushReservation reservation;
 
     /**
      * Whether the group had a limit at its last plan. Its members must then report each take at
@@ -55,16 +56,15 @@ final class GroupLeader {
     /** The number of dead letters at the front of the queue whose copies are requested. */
     private long lettersAsked;
 
-    /**
-     * Offsets below this one may have been delivered in an earlier term without a committed entry.
-     */
-    private long uncertainTo;
-
     /** Deliveries with a lower number are from earlier terms, and only locks keep them alive. */
     private long firstNumber;
 
     /** The last promotion in the key lanes that is known to be committed. */
     private long committedPromotions;
+
+    GroupLeader(PushReservation reservation) {
+        this.reservation = reservation;
+    }
 
     long committedPromotions() {
         return committedPromotions;
@@ -81,14 +81,6 @@ final class GroupLeader {
     /** Whether the member that got the delivery is still connected. */
     boolean hasMemberOf(Delivery delivery) {
         return delivery.number() >= firstNumber && has(delivery.member());
-    }
-
-    long uncertainTo() {
-        return uncertainTo;
-    }
-
-    void uncertainTo(long offset) {
-        uncertainTo = offset;
     }
 
     /** Whether the member reports which messages its application takes. */

@@ -24,6 +24,7 @@ final class GroupState {
     private GroupSettings settings;
     private long epoch = 1;
     private long head;
+    private long reserved;
     private boolean paused;
     private long nextNumber = 1;
     private final WaitingRuns waiting = new WaitingRuns();
@@ -58,6 +59,20 @@ final class GroupState {
 
     long head() {
         return head;
+    }
+
+    /** Returns the end of the offsets that a leader may have pushed without an entry. */
+    long reservedTo() {
+        return Math.max(reserved, head + ConsumerLimits.LEAST_RESERVED);
+    }
+
+    /** Whether the reservation exceeds the one that needs no entry. */
+    boolean hasReservation() {
+        return reserved > head + ConsumerLimits.LEAST_RESERVED;
+    }
+
+    void reserved(long end) {
+        reserved = end;
     }
 
     boolean paused() {
@@ -298,6 +313,7 @@ final class GroupState {
         Tombstones.beforeSeek(this);
         epoch = newEpoch;
         head = offset;
+        reserved = 0;
         inFlight.clear();
         waiting.clear();
         heldBack.clear();

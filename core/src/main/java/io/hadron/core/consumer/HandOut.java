@@ -19,30 +19,28 @@ final class HandOut {
     private final GroupState group;
     private final GroupLeader leader;
     private final DeliveryPlan plan;
-    private final boolean countsTakes;
-    private final boolean compacted;
+    private final Rules rules;
 
     /**
+     * The choices of the driver.
+     *
      * @param countsTakes whether a delivery may count as an attempt only when the application takes
      *     the message
+     * @param compacted whether offsets may lack records
+     * @param mostReserved the widest reservation, in offsets
      */
-    HandOut(
-            Turn turn,
-            GroupState group,
-            GroupLeader leader,
-            DeliveryPlan plan,
-            boolean countsTakes,
-            boolean compacted) {
-        this.compacted = compacted;
+    record Rules(boolean countsTakes, boolean compacted, int mostReserved) {}
+
+    HandOut(Turn turn, GroupState group, GroupLeader leader, DeliveryPlan plan, Rules rules) {
         this.turn = turn;
         this.group = group;
         this.leader = leader;
         this.plan = plan;
-        this.countsTakes = countsTakes;
+        this.rules = rules;
     }
 
     void deliver(OffsetRanges records, long readTo) {
-        boolean widens = compacted && plan.fresh() && readTo > plan.ranges().end();
+        boolean widens = rules.compacted && plan.fresh() && readTo > plan.ranges().end();
         OffsetRanges read =
                 widens
                         ? OffsetRanges.of(plan.ranges().first(), readTo)
@@ -70,10 +68,6 @@ final class HandOut {
             return;
         }
         long gaps = readTo - group.head() - records.count();
-        if (compacted && gaps > 0) {
-            // The next leader expects early pushes only close to the committed head.
-            turn.effect(new ConsumerEffect.Barrier());
-        }
         if (records.isEmpty()) {
             skip(OffsetRanges.of(group.head(), readTo));
             return;
@@ -94,7 +88,7 @@ final class HandOut {
      */
     private void redeliver(OffsetRanges records, OffsetRanges read) {
         OffsetRanges gone = group.waiting().select(read.minus(records), _ -> true);
-        if (!gone.isEmpty() && compacted) {
+        if (!gone.isEmpty() && rules.compacted) {
             turn.decide(new ConsumerEntry.OffsetsReplaced(group.id(), gone));
             turn.effect(new ConsumerEffect.Skipped(group.id(), SkipCause.REPLACED, gone.count()));
             Promotions.announce(turn, group, leader);
@@ -129,11 +123,11 @@ final class HandOut {
     private void send(List<AttemptRange> ranges, long headAfter) {
         long number = group.nextNumber();
         boolean reports = leader.reports(plan.member());
-        boolean buffered = reports && countsTakes;
+        boolean buffered = reports && rules.countsTakes;
         boolean again =
                 leader.limited
                         || !(plan.fresh() || isUntried(ranges))
-                        || plan.ranges().first() < leader.uncertainTo();
+                        || leader.reservation.isUncertain(plan.ranges().first());
         Delivered handOut =
                 new Delivered(group.id(), number, plan.member(), turn.nowMs(), headAfter, ranges);
         turn.decide(buffered ? new ConsumerEntry.Buffered(handOut) : handOut);
@@ -150,10 +144,11 @@ final class HandOut {
         DeliveryToken token = new DeliveryToken(turn.state().term(), group.epoch(), number);
         // In an ordered group, a message must not be pushed before the previous one is durably
         // finished. The parts of a run must not overtake each other.
+        boolean reserves =
+                buffered && !leader.takesRuns(plan.member()) && !group.settings().strictOrder();
         boolean early =
-                buffered
-                        && !leader.takesRuns(plan.member())
-                        && !group.settings().strictOrder()
+                reserves
+                        && leader.reservation.covers(ranges.getLast().to())
                         && !Promotions.anyUncommitted(group, leader, plan.ranges());
         boolean suspect =
                 !plan.fresh()
@@ -172,6 +167,9 @@ final class HandOut {
                         buffered && again,
                         early,
                         suspect));
+        if (reserves) {
+            leader.reservation.renew(turn, group, rules.mostReserved);
+        }
     }
 
     /** Whether no record of the plan was handed out before. */

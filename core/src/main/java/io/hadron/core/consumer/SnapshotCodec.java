@@ -37,6 +37,9 @@ final class SnapshotCodec {
     /** Version 5: adds the times of postponed messages. Written only while a group has any. */
     private static final int SOME_POSTPONED = 5;
 
+    /** Version 6: adds the reservations. Written only while a group has one. */
+    private static final int SOME_RESERVED = 6;
+
     private SnapshotCodec() {}
 
     static byte[] encode(ConsumerState state, Runnable onChunk) {
@@ -56,6 +59,9 @@ final class SnapshotCodec {
     }
 
     private static int lowestVersion(GroupState group) {
+        if (group.hasReservation()) {
+            return SOME_RESERVED;
+        }
         if (!group.heldBack().postponed().isEmpty()) {
             return SOME_POSTPONED;
         }
@@ -92,7 +98,7 @@ final class SnapshotCodec {
 
     private static ConsumerState read(ByteReader in) {
         int version = in.readByte();
-        if (version < ALL_COUNTED || version > SOME_POSTPONED) {
+        if (version < ALL_COUNTED || version > SOME_RESERVED) {
             throw new MalformedConsumerDataException("snapshot has an unknown version");
         }
         ConsumerState state = new ConsumerState();
@@ -136,6 +142,9 @@ final class SnapshotCodec {
         if (version >= SOME_POSTPONED) {
             writeWaiting(group.heldBack().postponed(), version, out);
         }
+        if (version >= SOME_RESERVED) {
+            out.writeNumber(group.reservedTo());
+        }
     }
 
     private static GroupState readGroup(int version, ByteReader in) {
@@ -172,6 +181,9 @@ final class SnapshotCodec {
         }
         if (version >= SOME_POSTPONED) {
             readWaiting(group.heldBack().postponed(), version, in);
+        }
+        if (version >= SOME_RESERVED) {
+            group.reserved(in.readNumber());
         }
         return group;
     }

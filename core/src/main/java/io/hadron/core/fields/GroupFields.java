@@ -92,6 +92,16 @@ public final class GroupFields {
                                     "100ms to 7d"),
                             spec -> spec.delivery().ackTimeout())
                     .doc("A message that is not settled in this time goes to another consumer.");
+    public static final Field<Duration> COMMIT_WITHIN =
+            SPEC.defaulted(
+                            "commitWithin",
+                            duration(Duration.ZERO, GroupSpec.MAX_COMMIT_WITHIN, "0s to 1m"),
+                            GroupSpec::commitWithin,
+                            GroupSpec.DEFAULT_COMMIT_WITHIN)
+                    .onlyIf(GroupSpec::hasOwnCommitWithin)
+                    .since(FeatureLevel.HANDLERS, "commitWithin")
+                    .doc(
+                            "The time in which an ack that nobody awaits is durable. A crash repeats the messages of this time.");
     public static final Field<Integer> MAX_OUTSTANDING =
             SPEC.optional(
                             "maxOutstanding",
@@ -131,6 +141,7 @@ public final class GroupFields {
         }
         Duration laterWithin = spec.get(LATER_WITHIN);
         StartLimit limit = LIMIT.read(spec);
+        Duration commitWithin = spec.get(COMMIT_WITHIN);
         return stream.flatMap(name ->
                 spec.valid(
                         DEAD_LETTER,
@@ -146,7 +157,8 @@ public final class GroupFields {
                                         mirror,
                                         types,
                                         laterWithin,
-                                        limit)));
+                                        limit,
+                                        commitWithin)));
     }
 
     private static OnFailure onFailure(FieldSource spec, Ordering ordering) {

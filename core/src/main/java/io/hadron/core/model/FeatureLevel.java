@@ -59,8 +59,7 @@ import java.util.List;
  *   <tr><td>19</td><td>metadata: the tier's token, the tags and gaps of streams, mirrors that have
  *       changed their source</td></tr>
  *   <tr><td>19</td><td>pipelines: specifications of version 4, entries from 83 on, snapshots of
- *       version 8; groups: types and laterWithin in the metadata, consumer entry 26, settlement 21,
- *       snapshots of version 5</td></tr>
+ *       version 8; groups: types, laterWithin and commitWithin in the metadata, consumer entries 26 and 27, settlement 21, snapshots of versions 5 and 6</td></tr>
  *
  * </table>
  */

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param types patterns of the event types that the group takes; empty = all records
  * @param laterWithin how long a message may be postponed without an attempt
  * @param limit null = messages go out as fast as members take them
+ * @param commitWithin the time in which acks for which no caller waits become durable
  */
 public record GroupSpec(
         ObjectName stream,
@@ -30,11 +31,19 @@ public record GroupSpec(
         boolean mirror,
         List<String> types,
         Duration laterWithin,
-        @Nullable StartLimit limit)
+        @Nullable StartLimit limit,
+        Duration commitWithin)
         implements Spec {
+    public static final Duration DEFAULT_COMMIT_WITHIN = Duration.ofSeconds(1);
+    public static final Duration MAX_COMMIT_WITHIN = Duration.ofMinutes(1);
+
     public GroupSpec {
         types = List.copyOf(types);
         laterWithin = Postponement.checkWithin(laterWithin);
+        if (commitWithin.isNegative() || commitWithin.compareTo(MAX_COMMIT_WITHIN) > 0) {
+            throw new IllegalArgumentException("commitWithin must be 0s to 1m");
+        }
+        commitWithin = commitWithin.truncatedTo(ChronoUnit.MILLIS);
         if (stream.equals(deadLetter)) {
             throw new IllegalArgumentException(
                     "deadLetter names the group's own stream: the group would consume its own dead"
@@ -61,7 +70,8 @@ public record GroupSpec(
                 false,
                 List.of(),
                 Postponement.DEFAULT_WITHIN,
-                null);
+                null,
+                DEFAULT_COMMIT_WITHIN);
     }
 
     /** All defaults. A new group begins at the first record, as users of a work queue expect. */
@@ -99,7 +109,17 @@ public record GroupSpec(
                 mirror,
                 types,
                 laterWithin,
-                limit);
+                limit,
+                commitWithin);
+    }
+
+    public boolean hasOwnCommitWithin() {
+        return !commitWithin.equals(DEFAULT_COMMIT_WITHIN);
+    }
+
+    /** Whether messages wait for the acks of earlier ones. */
+    public boolean isOrdered() {
+        return ordering != Ordering.NONE || delivery.maxInFlight() == 1;
     }
 
     public boolean hasOwnLaterWithin() {
@@ -124,6 +144,7 @@ public record GroupSpec(
                 + (types.isEmpty() ? "" : ", types=" + types)
                 + (hasOwnLaterWithin() ? ", laterWithin=" + laterWithin : "")
                 + (limit == null ? "" : ", " + limit)
+                + (hasOwnCommitWithin() ? ", commitWithin=" + commitWithin : "")
                 + (mirror ? ", mirror]" : "]");
     }
 

@@ -72,6 +72,7 @@ final class ConsumerModel {
                     throw new AssertionError("the model has no keys and no delays");
             case ConsumerInput.InstallProgress _ ->
                     throw new AssertionError("the model has no following groups");
+            case ConsumerInput.ReservationCommitted _ -> {}
             case ConsumerInput.GroupConfigured in -> configure(in);
             case ConsumerInput.DeleteGroup in -> groups.remove(in.group());
             case ConsumerInput.MemberJoined in -> {

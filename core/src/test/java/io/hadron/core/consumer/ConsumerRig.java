@@ -34,6 +34,8 @@ final class ConsumerRig {
 
     private final List<ByteBuffer> log = new ArrayList<>();
     private final List<String> said = new ArrayList<>();
+    private final List<ConsumerInput> renewals = new ArrayList<>();
+    private int committed;
     private ConsumerMachine machine = ConsumerMachine.create();
     private long term;
     private long nowMs = 1_000_000;
@@ -188,6 +190,21 @@ final class ConsumerRig {
         return restart();
     }
 
+    /** The log is committed so far, and the machine hears of its reservations. */
+    ConsumerRig commit() {
+        committed = log.size();
+        renewals.forEach(this::step);
+        renewals.clear();
+        return this;
+    }
+
+    /** The process dies, and loses all records since the last {@link #commit}. */
+    ConsumerRig restartFromTheLastCommit() {
+        log.subList(committed, log.size()).clear();
+        renewals.clear();
+        return restart();
+    }
+
     /** As {@link #restart}, from a snapshot. */
     ConsumerRig restartFromSnapshot() {
         machine = ConsumerMachine.restore(ByteBuffer.wrap(machine.snapshot()));
@@ -277,6 +294,10 @@ final class ConsumerRig {
                                                             + r.stale()
                                                     : "settled " + r.applied()));
             case ConsumerEffect.Barrier _, ConsumerEffect.LanesMoved _ -> {}
+            case ConsumerEffect.ReservationRenewed r ->
+                    renewals.add(
+                            new ConsumerInput.ReservationCommitted(
+                                    r.group(), r.generation(), r.end()));
             case ConsumerEffect.CommitApplied _, ConsumerEffect.CreditChanged _ ->
                     say.accept(effect.toString());
             case ConsumerEffect.Reply r -> {

@@ -314,7 +314,9 @@ final class ConsumerWorld {
 
     private void perform(ConsumerEffect effect, long decidedMs) {
         switch (effect) {
-            case ConsumerEffect.Barrier _, ConsumerEffect.LanesMoved _ -> {}
+            case ConsumerEffect.Barrier _,
+                    ConsumerEffect.ReservationRenewed _,
+                    ConsumerEffect.LanesMoved _ -> {}
             case ConsumerEffect.CommitApplied _, ConsumerEffect.CreditChanged _ ->
                     throw new AssertionError("the model has no transactions");
             case ConsumerEffect.Deliver d -> {

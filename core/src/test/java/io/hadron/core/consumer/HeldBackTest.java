@@ -347,9 +347,10 @@ class HeldBackTest extends ScreeningDriver {
         step(new ConsumerInput.MemberJoined(GROUP, MEMBER, 1, true));
         ConsumerStep step =
                 machine.deliver(machine.plan(1, now), OffsetRanges.single(4_000), 4_001, now);
-        EarlyPushes early = new EarlyPushes();
-        assertThat(step.effects().stream().filter(effect -> !early.admits(effect)))
-                .hasAtLeastOneElementOfType(ConsumerEffect.Deliver.class);
+        assertThat(step.effects())
+                .filteredOn(ConsumerEffect.Deliver.class::isInstance)
+                .singleElement()
+                .matches(push -> !push.isEarly());
     }
 
     @Test

@@ -49,6 +49,7 @@ class GroupEditsTest extends LocalTest {
                     deadLetter: letters                      | deadLetter: letters, maxOutstanding: 1
                     deadLetter: letters                      | deadLetter: letters, ackTimeout: 1s
                     deadLetter: letters                      | deadLetter: letters, laterWithin: 1h
+                    deadLetter: letters                      | deadLetter: letters, commitWithin: 0s
                     deadLetter: letters                      | deadLetter: letters, backoff: {from: 1h, to: 1h}
                     deadLetter: letters                      | deadLetter: out
                     deadLetter: letters                      | maxInFlight: 10

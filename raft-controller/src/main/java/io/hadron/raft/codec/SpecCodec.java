@@ -189,6 +189,9 @@ final class SpecCodec {
                     .setLimitPerMs(limit.per().toMillis())
                     .setLimitInFlight(limit.inFlight());
         }
+        if (spec.hasOwnCommitWithin()) {
+            out.setCommitWithinMs(spec.commitWithin().toMillis());
+        }
         if (spec.hasOwnLaterWithin()) {
             out.setLaterWithinMs(spec.laterWithin().toMillis());
         }
@@ -253,7 +256,10 @@ final class SpecCodec {
                         : new StartLimit(
                                 spec.getLimitRate(),
                                 Duration.ofMillis(spec.getLimitPerMs()),
-                                spec.getLimitInFlight()));
+                                spec.getLimitInFlight()),
+                spec.hasCommitWithinMs()
+                        ? Duration.ofMillis(spec.getCommitWithinMs())
+                        : GroupSpec.DEFAULT_COMMIT_WITHIN);
     }
 
     private static OnFailure onFailure(CrcGroupSpec spec) {

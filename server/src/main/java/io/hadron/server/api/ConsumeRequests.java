@@ -173,7 +173,11 @@ final class ConsumeRequests {
                     .execute(() -> {
                         closed = true;
                         consumers.channels().close(number, lost);
-                        then.run();
+                        if (lost) {
+                            then.run();
+                        } else {
+                            consumers.channels().afterClosed(then);
+                        }
                     });
         }
     }

@@ -37,7 +37,7 @@ public final class StreamMeters {
                         "hadron_produce_seconds", "Time from a batch's arrival to its commit");
         settle =
                 metrics.latency(
-                        "hadron_settle_seconds", "Time from a settlement's arrival to its commit");
+                        "hadron_settle_seconds", "Time from a settlement's arrival to its answer");
     }
 
     private static LongAdder records(BrokerMetrics metrics, String direction) {

@@ -9,6 +9,7 @@ import io.hadron.client.internal.net.ReplyHandler;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.SettleRequest;
 import io.hadron.proto.wire.SettleResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +42,10 @@ final class SettleSender {
     private final List<Runnable> settledActions = new ArrayList<>(0);
     private volatile boolean open = true;
     private int requests;
+
+    /** Whether the node may have answered acks that are not durable yet. */
+    private boolean unconfirmed;
+
     private long lastSendNanos = System.nanoTime() - GAP_NANOS;
     private long channel;
 
@@ -129,6 +134,10 @@ final class SettleSender {
                 queue.drain(channel, requests < MAX_REQUESTS / 2 && settledActions.isEmpty());
         if (parcel != null) {
             lastSendNanos = System.nanoTime();
+            unconfirmed =
+                    parcel.request().getUnawaited()
+                            ? unconfirmed || parcel.hasAcks()
+                            : unconfirmed && parcel.takes() == 0;
             send(parcel);
         }
     }
@@ -168,6 +177,9 @@ final class SettleSender {
                 return;
             }
             requests--;
+            if (parcel.messages() == 0) {
+                owner.reports().report("acking " + partition(), error);
+            }
             for (int i = 0; i < parcel.request().getSettlementsCount(); i++) {
                 settled(i, error);
             }
@@ -210,9 +222,12 @@ final class SettleSender {
         }
     }
 
-    /** Runs the action when no settlement is waiting or unanswered. */
+    /** Runs the action when all settlements are durable, or have failed. */
     void whenSettled(Runnable action) {
         locked.flush();
+        if (open && unconfirmed) {
+            confirm();
+        }
         if (!open || (requests == 0 && queue.messages() == 0)) {
             action.run();
         } else {
@@ -220,6 +235,14 @@ final class SettleSender {
             inHand.set(0);
             sendSettlements();
         }
+    }
+
+    /** Sends an empty request, whose answer follows the commit of all earlier ones. */
+    private void confirm() {
+        unconfirmed = false;
+        send(
+                new SettleQueue.Parcel(
+                        SettleRequest.newBuilder().setChannel(channel).build(), List.of(), 0, 0));
     }
 
     /** Fails the waiting settlements, and all later ones. */

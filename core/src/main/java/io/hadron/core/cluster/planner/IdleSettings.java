@@ -37,6 +37,10 @@ final class IdleSettings {
             warn.accept(
                     "maxDeliveries has no effect without deadLetter: a failing message comes again without end");
         }
+        if (group.hasOwnCommitWithin() && group.isOrdered()) {
+            warn.accept(
+                    "commitWithin has no effect in an ordered group: its acks are written at once");
+        }
         if (group.hasOwnLaterWithin() && group.deadLetter() == null) {
             warn.accept(
                     "laterWithin ends nothing without deadLetter: a postponed message comes again without end");

@@ -15,8 +15,8 @@ public sealed interface ConsumerEffect {
      *
      * @param again whether the messages may have been delivered before; the member's client then
      *     gives them to the application only after its report about it is durable
-     * @param early whether the driver may push before the entry is committed; {@code EarlyPushes}
-     *     limits the number of such messages and keeps the pushes in order
+     * @param early whether the driver may push before the entry is committed; it must not overtake
+     *     an earlier delivery or a {@link Barrier}
      * @param suspect members have died with the one message of this delivery
      */
     record Deliver(
@@ -64,6 +64,7 @@ public sealed interface ConsumerEffect {
                     CommitApplied _,
                     Barrier _,
                     LanesMoved _,
+                    ReservationRenewed _,
                     PublishDeadLetter _,
                     Skipped _,
                     EpochStarted _,
@@ -121,8 +122,15 @@ public sealed interface ConsumerEffect {
     record LanesMoved(ObjectId group, long promotions) implements ConsumerEffect {}
 
     /**
+     * The log reserves the offsets below {@code end} for early pushes. The driver answers with
+     * {@link ConsumerInput.ReservationCommitted}.
+     */
+    record ReservationRenewed(ObjectId group, long generation, long end)
+            implements ConsumerEffect {}
+
+    /**
      * Records were screened. No delivery is pushed early until that is committed: the next leader
-     * must know the same lanes, and doubts only offsets up to a little above the committed head.
+     * must know the same lanes.
      */
     record Barrier() implements ConsumerEffect {}
 

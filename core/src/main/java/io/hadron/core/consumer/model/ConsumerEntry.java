@@ -235,4 +235,10 @@ public sealed interface ConsumerEntry {
      * @param passed the number of those that the last {@link Screened} entry has passed
      */
     record Unmatched(ObjectId group, OffsetRanges waiting, long passed) implements ConsumerEntry {}
+
+    /**
+     * Offsets below {@code end} may have been pushed without a further entry. It replaces the
+     * earlier reservation, and a seek ends it. From feature level 19 on.
+     */
+    record Reserved(ObjectId group, long end) implements ConsumerEntry {}
 }

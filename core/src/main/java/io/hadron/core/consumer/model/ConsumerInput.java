@@ -195,6 +195,10 @@ public sealed interface ConsumerInput {
     /** The answer to {@link ConsumerEffect.LanesMoved}. */
     record LanesCommitted(ObjectId group, long promotions) implements ConsumerInput {}
 
+    /** The answer to {@link ConsumerEffect.ReservationRenewed}. */
+    record ReservationCommitted(ObjectId group, long generation, long end)
+            implements ConsumerInput {}
+
     /**
      * Replaces the progress of a group without members, as far as the partition has the offsets.
      */

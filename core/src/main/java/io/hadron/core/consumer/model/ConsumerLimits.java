@@ -34,17 +34,15 @@ public final class ConsumerLimits {
     public static final int MAX_CREDIT = 10_000_000;
 
     /**
-     * Maximum number of messages that are pushed before the entries of their deliveries are
-     * committed.
+     * The offsets above a group's head that are reserved without an entry. Builds before feature
+     * level 19 know only these.
      */
-    public static final int EARLY_MESSAGES = 64;
+    public static final int LEAST_RESERVED = 128;
 
     /**
-     * The number of offsets above a group's head that an earlier leader may have delivered without
-     * a committed entry. It exceeds {@link #EARLY_MESSAGES} because some of these offsets may have
-     * no record.
+     * The largest reservation. It bounds the takes that are confirmed one by one after a failover.
      */
-    public static final int UNCERTAIN_OFFSETS = 2 * EARLY_MESSAGES;
+    public static final int MOST_RESERVED = 16_384;
 
     /**
      * The number of delayed messages of a group that do not count toward {@code maxOutstanding}.

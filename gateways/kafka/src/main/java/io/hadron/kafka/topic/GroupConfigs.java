@@ -129,7 +129,8 @@ public record GroupConfigs(Map<String, String> stored) {
                 spec.mirror(),
                 spec.types(),
                 spec.laterWithin(),
-                spec.limit());
+                spec.limit(),
+                spec.commitWithin());
     }
 
     /** Refuses values that no native group can have, with an {@code ApiException}. */
