@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the promises to consumer groups, C1 to C7. Most checks skip groups that were sought; see
+ * Checks the promises to consumer groups, C1 to C8. Most checks skip groups that were sought; see
  * {@link Sought}.
  */
 final class GroupRules {
@@ -46,6 +46,7 @@ final class GroupRules {
     private final Map<Message, List<Settled>> settlements = new HashMap<>();
     private final Map<Message, Integer> takes = new HashMap<>();
     private final Map<Message, Integer> begun = new HashMap<>();
+    private final Map<Message, Integer> unconfirmed = new LinkedHashMap<>();
     private final Set<String> reporting = new HashSet<>();
     private final Map<Member, Long> lost = new HashMap<>();
     private final List<Sought> seeks;
@@ -62,6 +63,8 @@ final class GroupRules {
         deliveries.values().forEach(all -> all.sort(Comparator.comparing(Delivered::token, ORDER)));
         history.all(Taken.class).forEach(t -> takes.merge(t.message(), 1, Integer::sum));
         history.all(Begun.class).forEach(b -> begun.merge(b.message(), 1, Integer::sum));
+        history.all(Observation.BegunUnconfirmed.class)
+                .forEach(b -> unconfirmed.merge(b.message(), 1, Integer::sum));
         history.all(Reporting.class).forEach(r -> reporting.add(r.group()));
         for (Settled s : history.all(Settled.class)) {
             settlements.computeIfAbsent(s.message(), k -> new ArrayList<>()).add(s);
@@ -78,7 +81,18 @@ final class GroupRules {
     void check() {
         deliveries.forEach(this::checkDeliveries);
         groups.forEach(this::checkFinal);
+        unconfirmed.forEach(this::checkUnconfirmed);
         ordered.forEach(group -> checkOrder(group.group()));
+    }
+
+    private void checkUnconfirmed(Message message, int attempts) {
+        if (attempts > 1 && !isSought(message.group(), message.partition())) {
+            report(
+                    Rule.C8_COUNTED_ATTEMPTS,
+                    "%s began %d times without a confirmed take",
+                    message,
+                    attempts);
+        }
     }
 
     private void checkOrder(String group) {

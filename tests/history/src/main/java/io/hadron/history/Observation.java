@@ -87,6 +87,9 @@ public sealed interface Observation {
     /** An application received a message. */
     record Begun(Message message) implements Observation {}
 
+    /** An application received a message although the report of its take was not confirmed. */
+    record BegunUnconfirmed(Message message) implements Observation {}
+
     /**
      * All members of this group report the messages that their applications take. Only these count
      * as attempts.

@@ -33,6 +33,8 @@ public enum Rule {
     C6_ORDER,
     /** A nacked message is not delivered again before its delay is over. */
     C7_NACK_DELAY,
+    /** At most one attempt of a message begins without a confirmed take. */
+    C8_COUNTED_ATTEMPTS,
     /**
      * T-A: all records of a transaction are there, once, or none; every answer about its outcome
      * agrees.

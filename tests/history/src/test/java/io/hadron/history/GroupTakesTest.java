@@ -56,4 +56,15 @@ class GroupTakesTest {
     void nothingIsGivenUpForAttemptsThatNobodyMade() {
         assertThat(broken(2, 1, 1, 2)).containsExactly(Rule.C5_DEAD_LETTERS);
     }
+
+    @Test
+    void onlyOneAttemptBeginsWithoutAConfirmedTake() {
+        History history = new History();
+        history.add(new Observation.BegunUnconfirmed(MESSAGE));
+        assertThat(new HistoryChecker(Tolerance.NONE).check(history)).isEmpty();
+        history.add(new Observation.BegunUnconfirmed(MESSAGE));
+        assertThat(new HistoryChecker(Tolerance.NONE).check(history))
+                .extracting(Violation::rule)
+                .containsExactly(Rule.C8_COUNTED_ATTEMPTS);
+    }
 }

@@ -20,7 +20,7 @@ public final class SimulateMain {
     private static final int MOST_NAMED_SEEDS = 10;
     private static final String USAGE_LINE =
             "usage: hadron simulate [--seeds N] [--from S] [--millis M] [--nodes N] [--clients N]"
-                    + " [--transactions] [--outbox] [--pipelines] [--compaction] [--kafka] [--mirror] [--workflows] [--schedules] [--ledger] [--disasters] [--loops] [--heal] [--dormant] [--tier] [--torn]"
+                    + " [--transactions] [--outbox] [--pipelines] [--compaction] [--kafka] [--mirror] [--workflows] [--schedules] [--ledger] [--disasters] [--loops] [--heal] [--dormant] [--tier] [--torn] [--bulk]"
                     + " [--offsets dense|spaced] [--without KIND,KIND] [--bug NAME] [--threads N] [--all] [--history] [--shrink] | --table";
 
     private SimulateMain() {}

@@ -68,6 +68,9 @@ final class SimulateRequest {
     @Option(names = "--torn")
     boolean torn;
 
+    @Option(names = "--bulk")
+    boolean bulk;
+
     @Option(names = "--outbox")
     boolean outbox;
 
@@ -111,8 +114,11 @@ final class SimulateRequest {
         others = refuseBeside(others, heal, "--heal");
         others = refuseBeside(others, dormant, "--dormant");
         others = refuseBeside(others, tier, "--tier");
+        others = refuseBeside(others, bulk, "--bulk");
         refuseBeside(others, torn, "--torn");
-        if (torn) {
+        if (bulk) {
+            options = options.withBulk();
+        } else if (torn) {
             options = options.withTornWrites();
         } else if (tier) {
             options = options.withTier();

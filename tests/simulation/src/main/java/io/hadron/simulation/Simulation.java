@@ -175,7 +175,10 @@ public final class Simulation {
     }
 
     private int count(int most) {
-        int drawn = isLong() || options.load() == Load.TORN ? 1 : dice.between(1, most);
+        int drawn =
+                isLong() || options.load() == Load.TORN || options.load() == Load.BULK
+                        ? 1
+                        : dice.between(1, most);
         return options.clients() == 0 ? drawn : Math.min(drawn, options.clients());
     }
 
@@ -227,6 +230,9 @@ public final class Simulation {
         var producerIds = new AtomicLong();
         for (int i = count(3); i > 0; i--) {
             producers.add(new SimProducer(around.forClient(), "producer" + i, producerIds));
+        }
+        if (options.load() == Load.BULK) {
+            producers.forEach(SimProducer::burst);
         }
         new SimReader(around.forClient(), "reader");
         var ids = new AtomicLong();

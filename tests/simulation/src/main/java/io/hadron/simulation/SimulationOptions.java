@@ -88,6 +88,9 @@ public record SimulationOptions(
         if (bug == PlantedBug.TORN_WRITE_UNREPORTED) {
             return Load.TORN;
         }
+        if (bug == PlantedBug.RESERVATION_NOT_LOGGED) {
+            return Load.BULK;
+        }
         if (bug.needsTier()) {
             return Load.TIER;
         }
@@ -185,6 +188,10 @@ public record SimulationOptions(
         return with(Load.TORN);
     }
 
+    public SimulationOptions withBulk() {
+        return with(Load.BULK);
+    }
+
     public SimulationOptions withDormancy() {
         return with(Load.DORMANT);
     }
@@ -234,7 +241,9 @@ public record SimulationOptions(
         if (graphs || load == Load.SCHEDULES || load == Load.TIER) {
             drawn = drawn.withSkewOfAtMost(WORKFLOW_SKEW_MS);
         }
-        return (load.hasPlain() && load != Load.DORMANT) ? drawn : drawn.thinned(dice.split());
+        return (load.hasPlain() && load != Load.DORMANT && load != Load.BULK)
+                ? drawn
+                : drawn.thinned(dice.split());
     }
 
     public boolean transactions() {
@@ -281,6 +290,7 @@ public record SimulationOptions(
                     case DORMANT -> " --dormant";
                     case TIER -> " --tier";
                     case TORN -> " --torn";
+                    case BULK -> " --bulk";
                     case HEAL -> " --heal";
                     case MIRROR -> " --mirror";
                 }

@@ -30,6 +30,7 @@ record SimulationCampaign(String mode, String flags, int briefSeeds, int fullSee
                 new SimulationCampaign("dormant", "--dormant", 200, 20_000),
                 new SimulationCampaign("tier", "--tier", 500, 20_000),
                 new SimulationCampaign("torn", "--torn", 300, 20_000),
+                new SimulationCampaign("bulk", "--bulk", 100, 10_000),
                 new SimulationCampaign("heal", "--heal", 100, 20_000));
     }
 

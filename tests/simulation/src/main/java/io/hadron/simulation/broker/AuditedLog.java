@@ -88,6 +88,11 @@ record AuditedLog(
     }
 
     @Override
+    public void termMayEnd() {
+        owner.termMayEnd();
+    }
+
+    @Override
     public void stopServing(long term, StopReason reason) {
         trace("stops in term " + term + ": " + reason);
         audit.stopped(log, node, reason);

@@ -5,6 +5,7 @@ import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.consumer.Settlements;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
+import io.hadron.core.consumer.model.ConsumerInput;
 import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.core.model.ObjectId;
 import io.hadron.history.Observation;
@@ -17,6 +18,7 @@ import io.hadron.proto.wire.Settlement;
 import io.hadron.proto.wire.Subscribed;
 import io.hadron.proto.wire.Verdict;
 import io.hadron.simulation.sabotage.PlantedBug;
+import io.hadron.simulation.world.Crash;
 import io.hadron.simulation.world.CrashPoint;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Lane;
@@ -56,7 +58,11 @@ public final class MemberLink extends SimFeed<Subscribed, Delivery> {
 
     /** The consumer's data when it subscribes. */
     public record Registration(
-            ObjectId group, long ackTimeoutMs, long number, boolean reportsTakes) {}
+            ObjectId group, long ackTimeoutMs, long number, boolean reportsTakes, int credit) {
+        public Registration(ObjectId group, long ackTimeoutMs, long number, boolean reportsTakes) {
+            this(group, ackTimeoutMs, number, reportsTakes, CREDIT);
+        }
+    }
 
     /** The result of a settlement. */
     public enum Verified {
@@ -70,6 +76,7 @@ public final class MemberLink extends SimFeed<Subscribed, Delivery> {
 
     private static final int CREDIT = 6;
     private static final long CHANNEL = 1;
+    private static final int LARGE_PUSH = 100;
 
     private final Broker broker;
     private final Registration member;
@@ -159,6 +166,21 @@ public final class MemberLink extends SimFeed<Subscribed, Delivery> {
             Verdict verdict,
             int delayMs,
             Consumer<Verified> answer) {
+        settle(token, offset, verdict, delayMs, true, answer);
+    }
+
+    /** Acks one message. The answer says only that the leader has taken the ack. */
+    public void ackUnawaited(DeliveryToken token, long offset, Consumer<Verified> answer) {
+        settle(token, offset, Verdict.ACK, 0, false, answer);
+    }
+
+    private void settle(
+            DeliveryToken token,
+            long offset,
+            Verdict verdict,
+            int delayMs,
+            boolean awaited,
+            Consumer<Verified> answer) {
         long number = ++lastCall;
         Settlement settlement =
                 Settlement.newBuilder()
@@ -172,7 +194,7 @@ public final class MemberLink extends SimFeed<Subscribed, Delivery> {
                         .addRanges(1)
                         .build();
         calls.put(number, answer);
-        call(() -> settle(number, settlement));
+        call(() -> settle(number, settlement, awaited));
     }
 
     // ------------------------------------------------------------------ broker side
@@ -187,7 +209,7 @@ public final class MemberLink extends SimFeed<Subscribed, Delivery> {
         broker.linked(member.group, 1);
         ChannelTable.Joining joining =
                 new ChannelTable.Joining(
-                        "member", CREDIT, member.reportsTakes, member.reportsTakes);
+                        "member", member.credit, member.reportsTakes, member.reportsTakes);
         channelMember = found.channels().open(this, member.group, joining);
     }
 
@@ -207,7 +229,7 @@ public final class MemberLink extends SimFeed<Subscribed, Delivery> {
         }
     }
 
-    private void settle(long number, Settlement settlement) {
+    private void settle(long number, Settlement settlement, boolean awaited) {
         if (consumers == null || !consumers.isLeading()) {
             answer(number, Verified.REFUSED);
             return;
@@ -221,8 +243,7 @@ public final class MemberLink extends SimFeed<Subscribed, Delivery> {
                         SettleRequest.newBuilder()
                                 .setChannel(CHANNEL)
                                 .addSettlements(settlement)
-                                .setUnawaited(
-                                        settlement.getVerdict() == Verdict.ACK && number % 2 == 0)
+                                .setUnawaited(!awaited)
                                 .build(),
                         Reply.of(
                                 response -> settled(number, response),
@@ -233,6 +254,13 @@ public final class MemberLink extends SimFeed<Subscribed, Delivery> {
     public void opened(Subscribed answer) {
         broker.life().pass(CrashPoint.BEFORE_SETTLED);
         toClient.send(client::joined);
+        if (broker.bug() == PlantedBug.RESERVATION_NOT_LOGGED && consumers != null) {
+            consumers
+                    .machine()
+                    .step(
+                            new ConsumerInput.ReservationCommitted(member.group, 0, Long.MAX_VALUE),
+                            0);
+        }
     }
 
     private void settled(long number, SettleResponse response) {
@@ -289,6 +317,11 @@ public final class MemberLink extends SimFeed<Subscribed, Delivery> {
                 client.pushed(token, delivery.getAgain(), messages);
             }
         });
+        if (messages.size() > LARGE_PUSH && broker.life().faults().diesAfterPush()) {
+            Crash crash = new Crash(broker.life().faults().crashKind(), "a large push");
+            broker.life().after(0, () -> broker.life().end(crash));
+            throw crash;
+        }
     }
 
     private void observe(

@@ -1,5 +1,6 @@
 package io.hadron.simulation.client;
 
+import io.hadron.core.consumer.model.ConsumerLimits;
 import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.history.Observation;
 import io.hadron.history.Observation.SettleKind;
@@ -12,6 +13,7 @@ import io.hadron.simulation.broker.MemberLink;
 import io.hadron.simulation.broker.MemberLink.Arrival;
 import io.hadron.simulation.broker.MemberLink.Verified;
 import io.hadron.simulation.controller.SimGroup;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ public final class SimMember {
     private static final int NACK_DELAY_MS = 150;
     private static final int SLOW_MS = 1_500;
     private static final int SILENCE_MS = 3_000;
+    private static final int BULK_CREDIT = 600;
 
     private final Surroundings surroundings;
     private final SimGroup group;
@@ -80,10 +83,25 @@ public final class SimMember {
         private long heardMs = surroundings.now();
         private boolean over;
 
+        /**
+         * For each ack that the leader has taken and not confirmed, the action that records its
+         * confirmation.
+         */
+        private final List<Runnable> unconfirmed = new ArrayList<>();
+
         private Connection(Broker broker) {
             var member =
                     new MemberLink.Registration(
                             group.id(), group.ackTimeoutMs(), ids.incrementAndGet(), reports);
+            if (group.isBulk() && surroundings.dice().chance(0.6)) {
+                member =
+                        new MemberLink.Registration(
+                                member.group(),
+                                member.ackTimeoutMs(),
+                                member.number(),
+                                reports,
+                                BULK_CREDIT);
+            }
             this.link = MemberLink.open(broker, member, this, surroundings.dice());
         }
 
@@ -118,6 +136,11 @@ public final class SimMember {
         @Override
         public void pushed(DeliveryToken token, boolean again, List<Arrival> messages) {
             heardMs = surroundings.now();
+            if (again
+                    && messages.size() > ConsumerLimits.LEAST_RESERVED
+                    && messages.getLast().attempt() == 1) {
+                reached(GroupSituation.WIDE_RESERVATION_DOUBTED);
+            }
             for (Arrival message : messages) {
                 surroundings.after(
                         surroundings.dice().between(0, 40),
@@ -147,6 +170,7 @@ public final class SimMember {
             surroundings.history().add(new Observation.Taken(name(message)));
             if (!again) {
                 link.settle(token, message.offset(), Verdict.TAKE, 0, answer -> {});
+                surroundings.history().add(new Observation.BegunUnconfirmed(name(message)));
                 begin(token, message);
                 return;
             }
@@ -169,23 +193,50 @@ public final class SimMember {
          */
         private void begin(DeliveryToken token, Arrival message) {
             surroundings.history().add(new Observation.Begun(name(message)));
-            boolean slow = !behaving && surroundings.dice().chance(0.2);
+            boolean slow = !behaving && surroundings.dice().chance(group.isBulk() ? 0.002 : 0.2);
             surroundings.after(
                     slow ? surroundings.dice().between(0, SLOW_MS) : 0,
                     () -> handle(token, message));
         }
 
         private void handle(DeliveryToken token, Arrival message) {
-            int roll = behaving ? 100 : surroundings.dice().between(1, 100);
+            int roll =
+                    behaving || (group.isBulk() && surroundings.dice().chance(0.99))
+                            ? 100
+                            : surroundings.dice().between(1, 100);
             if (roll <= 4) {
                 link.grant(1); // forgotten: the message is delivered again after the ack timeout
             } else if (roll <= 16) {
                 settle(token, message, Verdict.NACK, SettleKind.NACK);
             } else if (roll <= 20) {
                 settle(token, message, Verdict.REJECT, SettleKind.REJECT);
+            } else if (surroundings.dice().chance(group.isBulk() ? 0.995 : 0.5)) {
+                ackUnawaited(token, message);
             } else {
                 settle(token, message, Verdict.ACK, SettleKind.ACK);
             }
+        }
+
+        /**
+         * The outcome is unknown until a later, awaited settlement of this connection is confirmed.
+         */
+        private void ackUnawaited(DeliveryToken token, Arrival message) {
+            long start = surroundings.now();
+            record(token, message, SettleKind.ACK, 0, start, Outcome.INFO);
+            link.ackUnawaited(
+                    token,
+                    message.offset(),
+                    answer -> {
+                        heardMs = surroundings.now();
+                        if (answer == Verified.DONE) {
+                            unconfirmed.add(() ->
+                                    record(token, message, SettleKind.ACK, 0, start, Outcome.OK));
+                        }
+                    });
+        }
+
+        private void reached(GroupSituation situation) {
+            surroundings.history().add(new Observation.Reached(situation.name()));
         }
 
         private void settle(
@@ -193,6 +244,8 @@ public final class SimMember {
             long start = surroundings.now();
             boolean[] known = {false};
             int delayMs = verdict == Verdict.NACK ? NACK_DELAY_MS : 0;
+            List<Runnable> earlier = List.copyOf(unconfirmed);
+            unconfirmed.clear();
             link.settle(
                     token,
                     message.offset(),
@@ -200,6 +253,10 @@ public final class SimMember {
                     delayMs,
                     answer -> {
                         heardMs = surroundings.now();
+                        if (answer == Verified.DONE && !earlier.isEmpty()) {
+                            earlier.forEach(Runnable::run);
+                            reached(GroupSituation.ACKS_CONFIRMED_LATER);
+                        }
                         if (!known[0]) {
                             known[0] = true;
                             Outcome outcome = answer == Verified.DONE ? Outcome.OK : Outcome.FAIL;

@@ -52,6 +52,7 @@ public final class SimProducer {
     private long session;
     private long order;
     private boolean finishing;
+    private boolean bursts;
 
     public SimProducer(Surroundings surroundings, String name, AtomicLong ids) {
         this.surroundings = surroundings;
@@ -62,6 +63,11 @@ public final class SimProducer {
         surroundings.after(surroundings.dice().between(0, 50), this::work);
     }
 
+    /** From now on, some batches have over a hundred records. */
+    public void burst() {
+        bursts = true;
+    }
+
     private void work() {
         if (!finishing && !surroundings.rests() && inFlight.size() < IN_FLIGHT) {
             begin();
@@ -70,7 +76,8 @@ public final class SimProducer {
     }
 
     private void begin() {
-        int count = surroundings.dice().between(1, 4);
+        int count =
+                surroundings.dice().between(1, bursts && surroundings.dice().chance(0.3) ? 150 : 4);
         var values = new ArrayList<String>();
         for (int i = 0; i < count; i++) {
             values.add(name + "-" + (order + i));

@@ -34,6 +34,7 @@ import io.hadron.core.model.StreamType;
 import io.hadron.core.model.Timestamps;
 import io.hadron.simulation.sabotage.GroupIds;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,6 +59,15 @@ final class Founding {
                     new Backoff(Duration.ofMillis(100), Duration.ofMillis(800)),
                     Duration.ofMillis(2_000),
                     40);
+
+    /** Delivers more messages at a time than are reserved without an entry. */
+    private static final DeliveryPolicy BULK =
+            new DeliveryPolicy(
+                    SimGroup.BULK_MESSAGES,
+                    3,
+                    POOL.backoff(),
+                    POOL.ackTimeout(),
+                    2 * SimGroup.BULK_MESSAGES);
 
     /** Delivers one message at a time. */
     private static final DeliveryPolicy SEQUENCE =
@@ -131,16 +141,22 @@ final class Founding {
                         ChangeSet.apply("", wishes, ChangeSet.Options.NONE), 0));
     }
 
-    /** Adds a stream with two consumer groups, and a stream for dead letters. */
-    void addPlain(int replicas) {
+    /** Adds a stream with consumer groups, and a stream for dead letters. */
+    void addPlain(int replicas, boolean bulk) {
         List<DesiredObject> wishes =
-                List.of(
-                        new DesiredObject(
-                                NAMESPACE, Labels.NONE, NamespaceSpec.UNLIMITED, Origin.NONE),
-                        stream(name("orders"), replicas),
-                        stream(name("letters"), replicas),
-                        group("readers", POOL, new ObjectName("letters")),
-                        group("sequence", SEQUENCE, null));
+                new ArrayList<>(
+                        List.of(
+                                new DesiredObject(
+                                        NAMESPACE,
+                                        Labels.NONE,
+                                        NamespaceSpec.UNLIMITED,
+                                        Origin.NONE),
+                                stream(name("orders"), replicas),
+                                stream(name("letters"), replicas),
+                                group("readers", bulk ? BULK : POOL, new ObjectName("letters"))));
+        if (!bulk) {
+            wishes.add(group("sequence", SEQUENCE, null));
+        }
         apply(
                 MetadataCommand.ApplyChangeSet.of(
                         ChangeSet.apply("founding", wishes, ChangeSet.Options.NONE), 0));
@@ -407,8 +423,11 @@ final class Founding {
         return state.controlGroupsOf(kind, found.id()).getFirst().id().value();
     }
 
-    List<SimGroup> consumerGroups() {
-        return List.of(new SimGroup(id("readers"), POOL), new SimGroup(id("sequence"), SEQUENCE));
+    List<SimGroup> consumerGroups(boolean bulk) {
+        return bulk
+                ? List.of(new SimGroup(id("readers"), BULK))
+                : List.of(
+                        new SimGroup(id("readers"), POOL), new SimGroup(id("sequence"), SEQUENCE));
     }
 
     private ObjectId id(String group) {

@@ -37,7 +37,12 @@ public enum Load {
     /** Old records move to a bucket. Each seed draws a {@link TierPlan}. */
     TIER,
     /** Machines crash under the plain load, and their last writes are torn or damaged. */
-    TORN;
+    TORN,
+
+    /**
+     * Records come in bursts, and a group takes hundreds at a time with acks that nobody awaits.
+     */
+    BULK;
 
     public boolean hasPlain() {
         return this != MIRROR

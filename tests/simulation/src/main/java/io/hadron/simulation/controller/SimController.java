@@ -94,7 +94,7 @@ public final class SimController {
                         || (plan instanceof TierPlan tier && tier.has(TierPlan.Feature.DORMANCY));
         this.dormantAfter = Duration.ofMillis(rests ? 250 : 0);
         switch (plan) {
-            case null -> founding.addPlain(replicas);
+            case null -> founding.addPlain(replicas, load == Load.BULK);
             case SchedulePlan _ -> founding.addScheduleStream(replicas);
             case TierPlan tier -> founding.addTiered(replicas, tier);
             case MirrorPlan mirror -> founding.addMirrors(replicas, mirror);
@@ -107,7 +107,7 @@ public final class SimController {
         this.kafka = load.hasKafka() ? founding.addKafka(replicas) : null;
         this.state = founding.state();
         this.ids = plan == null ? founding.ids() : GroupIds.NONE;
-        this.consumerGroups = plan == null ? founding.consumerGroups() : List.of();
+        this.consumerGroups = plan == null ? founding.consumerGroups(load == Load.BULK) : List.of();
         this.registered = nodes;
         this.view = changed(List.of());
     }

@@ -8,6 +8,13 @@ import java.util.Objects;
 /** A consumer group of the simulated cluster. */
 public record SimGroup(ObjectId id, DeliveryPolicy policy) {
 
+    static final int BULK_MESSAGES = 1_000;
+
+    /** Whether members take hundreds of messages at a time. */
+    public boolean isBulk() {
+        return policy.maxInFlight() == BULK_MESSAGES;
+    }
+
     public long ackTimeoutMs() {
         return Objects.requireNonNullElse(policy.ackTimeout(), Duration.ZERO).toMillis();
     }

@@ -47,6 +47,9 @@ public enum PlantedBug {
     SNAPSHOT_APART_FROM_ITS_END("P9"),
     /** A message counts as attempted although it only was in a member's buffer. */
     ATTEMPT_AT_HAND_OUT("C5"),
+
+    /** A leader pushes early beyond the offsets that its log reserves. */
+    RESERVATION_NOT_LOGGED("C8"),
     /** Rule 1: several replicas lead the same term. */
     R1_TWO_LEADERS("P9"),
     /** Rule 2: a replica answers before its fence is durable. */

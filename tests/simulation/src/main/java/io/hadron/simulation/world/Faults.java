@@ -43,6 +43,11 @@ public final class Faults {
         }
     }
 
+    /** Whether a process dies right after a large push, before it has logged the delivery. */
+    public boolean diesAfterPush() {
+        return !healed && dice.chance(0.15);
+    }
+
     public Crash.Kind crashKind() {
         return dice.chance(mixture.deaths().powerShare()) ? Crash.Kind.POWER : Crash.Kind.PROCESS;
     }
