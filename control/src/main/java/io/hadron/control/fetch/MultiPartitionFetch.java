@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One fetch of many partitions, by the rules of Kafka's protocol. Each shard reads or waits for its
@@ -41,42 +43,70 @@ public final class MultiPartitionFetch {
      */
     public record Wanted(long group, long term, long offset, int maxBytes) {}
 
+    /**
+     * @param replies gives the reply for a partition that has come from the watch, just before its
+     *     answer
+     */
+    public record Watching(FetchWatch watch, LongFunction<Reply<PartitionFetchResult>> replies) {}
+
     final Limits limits;
     final FetchReadAhead ahead;
     private final List<PartitionFetch> parts = new ArrayList<>();
+    private final List<Reply<PartitionFetchResult>> replies = new ArrayList<>();
     private final Map<Shard, ShardFetch> shards = new LinkedHashMap<>();
     private final AtomicLong budget;
     private final AtomicLong found = new AtomicLong();
     private final AtomicInteger running = new AtomicInteger();
     private final AtomicBoolean finishing;
     private final Runnable done;
+    private final @Nullable Watching watching;
 
     /**
      * @param done runs once, after every partition has had its answer
      */
     public MultiPartitionFetch(Limits limits, FetchReadAhead ahead, Runnable done) {
+        this(limits, ahead, null, done);
+    }
+
+    /** As above, for a reader whose idle partitions rest in a watch. None of them may be added. */
+    public MultiPartitionFetch(
+            Limits limits, FetchReadAhead ahead, @Nullable Watching watching, Runnable done) {
+        this.watching = watching;
         this.ahead = ahead;
         this.limits = limits;
         this.done = done;
         this.budget = new AtomicLong(limits.maxBytes());
         this.finishing = new AtomicBoolean(limits.minBytes() == 0 || limits.maxWaitMs() == 0);
+        if (watching != null) {
+            watching.watch().shards().forEach(this::on);
+        }
     }
 
     /**
      * Adds a partition, before the start. If the budget is short, earlier partitions come first.
      */
     public void add(StreamController partition, Wanted wanted, Reply<PartitionFetchResult> reply) {
-        ShardFetch shard =
-                shards.computeIfAbsent(
-                        partition.shard(), it -> new ShardFetch(this, it, parts.isEmpty()));
-        PartitionFetch part = new PartitionFetch(shard, partition, wanted, this, reply);
+        ShardFetch shard = on(partition.shard());
+        PartitionFetch part = new PartitionFetch(shard, partition, wanted, this);
+        replies.add(reply);
         parts.add(part);
         shard.add(part);
     }
 
+    private ShardFetch on(Shard shard) {
+        return shards.computeIfAbsent(
+                shard,
+                it ->
+                        new ShardFetch(
+                                this,
+                                it,
+                                shards.isEmpty(),
+                                watching == null ? null : watching.watch().on(it)));
+    }
+
     public void start() {
         running.set(shards.size() + 1);
-        if (parts.size() <= FEW_PARTITIONS) {
+        if (parts.size() + (watching == null ? 0 : watching.watch().changed()) <= FEW_PARTITIONS) {
             shards.forEach((shard, task) -> shard.executeHere(task::start));
         } else {
             shards.forEach((shard, task) -> shard.execute(task::start));
@@ -122,8 +152,19 @@ public final class MultiPartitionFetch {
             return;
         }
         int used = 0;
-        for (PartitionFetch part : parts) {
-            used += part.answer(limits.maxBytes() - used, used == 0);
+        for (int i = 0; i < parts.size(); i++) {
+            used += parts.get(i).answer(replies.get(i), limits.maxBytes() - used, used == 0);
+        }
+        if (watching != null) {
+            for (ShardFetch shard : shards.values()) {
+                for (PartitionFetch part : shard.joined()) {
+                    used +=
+                            part.answer(
+                                    watching.replies().apply(part.group()),
+                                    limits.maxBytes() - used,
+                                    used == 0);
+                }
+            }
         }
         done.run();
     }

@@ -39,7 +39,7 @@ final class PartitionFetch implements PartitionReader {
     private final MultiPartitionFetch.Wanted wanted;
     private final boolean committedOnly;
     private final int mostBytes;
-    private final Reply<PartitionFetchResult> reply;
+
     private final List<StoredBatch> batches = new ArrayList<>();
     private final FetchReadAhead ahead;
     private FetchReadAhead.Source source = FetchReadAhead.Source.MEMORY;
@@ -55,15 +55,14 @@ final class PartitionFetch implements PartitionReader {
             ShardFetch task,
             StreamController partition,
             MultiPartitionFetch.Wanted wanted,
-            MultiPartitionFetch fetch,
-            Reply<PartitionFetchResult> reply) {
+            MultiPartitionFetch fetch) {
         this.task = task;
         this.partition = partition;
         this.offsets = new KafkaOffsets(partition);
         this.wanted = wanted;
         this.committedOnly = fetch.limits.committedOnly();
         this.ahead = fetch.ahead;
-        this.reply = reply;
+
         this.mostBytes = Math.max(LEAST_READ, fetch.limits.maxBytes());
         this.position = wanted.offset();
     }
@@ -149,6 +148,10 @@ final class PartitionFetch implements PartitionReader {
         StoredBatch last = batches.getLast();
         boolean thinned = BatchRecords.count(last) <= last.lastOffset() - last.baseOffset();
         return thinned && BatchRecords.at(last, last.lastOffset()) == null;
+    }
+
+    long group() {
+        return wanted.group();
     }
 
     boolean isEmpty() {
@@ -253,6 +256,9 @@ final class PartitionFetch implements PartitionReader {
                             offsets.highWatermark(),
                             passed,
                             offsets.termAt(passed));
+            if (atEnd && !passes && isEmpty()) {
+                task.rest(partition, wanted);
+            }
         }
     }
 
@@ -270,7 +276,7 @@ final class PartitionFetch implements PartitionReader {
      *
      * @param whole whether the first batch may exceed the limits
      */
-    int answer(int maxBytes, boolean whole) {
+    int answer(Reply<PartitionFetchResult> reply, int maxBytes, boolean whole) {
         List<Payload> sent = new ArrayList<>(batches.size());
         int limit = Math.min(maxBytes, wanted.maxBytes());
         int used = 0;

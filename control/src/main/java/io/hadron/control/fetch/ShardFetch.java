@@ -2,6 +2,7 @@ package io.hadron.control.fetch;
 
 import io.hadron.control.shard.Shard;
 import io.hadron.control.shard.ShardTimer;
+import io.hadron.control.stream.StreamController;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,6 +20,8 @@ final class ShardFetch {
     private final Shard shard;
     private final boolean keepsTime;
     private final List<PartitionFetch> parts = new ArrayList<>();
+    private final FetchWatch.@Nullable OnShard watch;
+    private final List<PartitionFetch> joined = new ArrayList<>(0);
     private final Deque<PartitionFetch> ready = new ArrayDeque<>();
     private @Nullable PartitionFetch first;
     private @Nullable ShardTimer timer;
@@ -31,7 +34,12 @@ final class ShardFetch {
     private boolean failed;
     private boolean ended;
 
-    ShardFetch(MultiPartitionFetch fetch, Shard shard, boolean keepsTime) {
+    ShardFetch(
+            MultiPartitionFetch fetch,
+            Shard shard,
+            boolean keepsTime,
+            FetchWatch.@Nullable OnShard watch) {
+        this.watch = watch;
         this.fetch = fetch;
         this.shard = shard;
         this.keepsTime = keepsTime;
@@ -47,6 +55,17 @@ final class ShardFetch {
                 ready.add(part);
             }
         }
+        if (watch == null) {
+            firstPass();
+        } else {
+            watch.begin(this);
+            // The watch hears of this turn's commits only then, and their producers may have an
+            // answer.
+            shard.atTurnEnd(this::firstPass);
+        }
+    }
+
+    private void firstPass() {
         pass();
         if (keepsTime && !fetch.isFinishing()) {
             timer = shard.schedule(fetch.limits.maxWaitMs(), fetch::finish);
@@ -60,6 +79,30 @@ final class ShardFetch {
             passing = true;
             shard.atTurnEnd(this::pass);
         }
+    }
+
+    /** Takes a partition from the watch. */
+    void join(StreamController partition, MultiPartitionFetch.Wanted wanted) {
+        PartitionFetch part = new PartitionFetch(this, partition, wanted, fetch);
+        joined.add(part);
+        boolean _ = part.open(); // the pass ends the wait after a failure
+        wake(part);
+    }
+
+    /** The partitions that came from the watch. Any thread, after the end. */
+    List<PartitionFetch> joined() {
+        return joined;
+    }
+
+    /** Leaves a partition without news to the watch, if there is one. */
+    void rest(StreamController partition, MultiPartitionFetch.Wanted wanted) {
+        if (watch != null) {
+            watch.rest(partition, wanted);
+        }
+    }
+
+    void hurry() {
+        fetch.finish();
     }
 
     void partFailed() {
@@ -134,7 +177,11 @@ final class ShardFetch {
         if (timer != null) {
             timer.cancel();
         }
+        if (watch != null) {
+            watch.end();
+        }
         parts.forEach(PartitionFetch::close);
+        joined.forEach(PartitionFetch::close);
         fetch.shardEnded();
     }
 }

@@ -1,8 +1,10 @@
 package io.hadron.control.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.hadron.control.fetch.FetchReadAhead;
+import io.hadron.control.fetch.FetchWatch;
 import io.hadron.control.fetch.MultiPartitionFetch;
 import io.hadron.control.fetch.PartitionFetchResult;
 import io.hadron.control.session.Payload;
@@ -136,6 +138,77 @@ class SharedFetchTest extends OnePartition {
             assertThat(early.await(bench)).hasSize(1);
             assertThat(early.offsets).containsExactly(2L);
         }
+    }
+
+    @Test
+    void anIdlePartitionRestsInTheWatchUntilItChanges() throws InterruptedException {
+        try (PartitionBench bench = bench(false)) {
+            FetchWatch watch = new FetchWatch();
+            assertThat(answersWith(watch, bench, 1)).containsExactly(0);
+            // The start of a term wakes its readers at the end of its turn.
+            await().until(() -> answersWith(watch, bench).isEmpty());
+            assertThat(watch.holds(PartitionBench.STREAM_GROUP)).isTrue();
+
+            bench.lead(2);
+            assertThat(answersWith(watch, bench)).as("a new term").containsExactly(0);
+            await().until(() -> answersWith(watch, bench).isEmpty());
+
+            append(bench, 0);
+            assertThat(answersWith(watch, bench)).containsExactly(1);
+            assertThat(watch.holds(PartitionBench.STREAM_GROUP)).isFalse();
+        }
+    }
+
+    @Test
+    void aDroppedPartitionAndAClosedWatchLeaveNoReaderBehind() throws InterruptedException {
+        try (PartitionBench bench = bench(false)) {
+            FetchWatch watch = new FetchWatch();
+            for (Runnable end :
+                    List.<Runnable>of(
+                            () -> watch.drop(PartitionBench.STREAM_GROUP), watch::close)) {
+                assertThat(answersWith(watch, bench, 1)).containsExactly(0);
+                await().until(() -> answersWith(watch, bench).isEmpty());
+                assertThat(bench.ask(bench.partition.dormancy()::isQuiet)).isFalse();
+                end.run();
+                bench.until(bench.partition.dormancy()::isQuiet);
+            }
+        }
+    }
+
+    /** Fetches without a wait. Returns the number of batches of each answer. */
+    private static List<Integer> answersWith(
+            FetchWatch watch, PartitionBench bench, long... offsets) {
+        List<Integer> answers = new CopyOnWriteArrayList<>();
+        Reply<PartitionFetchResult> reply =
+                new Reply<>() {
+                    @Override
+                    public void answer(PartitionFetchResult value, List<Payload> found) {
+                        answers.add(found.size());
+                        found.forEach(Payload::release);
+                    }
+
+                    @Override
+                    public void fail(Failure failure) {
+                        answers.add(-1);
+                    }
+                };
+        AtomicInteger ends = new AtomicInteger();
+        var fetch =
+                new MultiPartitionFetch(
+                        new MultiPartitionFetch.Limits(0, 1 << 20, 0, false),
+                        new FetchReadAhead(new ReadMemory(0), new Shares(0), () -> Team.UNLIMITED),
+                        new MultiPartitionFetch.Watching(watch, _ -> reply),
+                        ends::incrementAndGet);
+        for (long offset : offsets) {
+            fetch.add(
+                    bench.partition,
+                    new MultiPartitionFetch.Wanted(
+                            PartitionBench.STREAM_GROUP, KafkaOffsets.ANY_TERM, offset, 1 << 20),
+                    reply);
+        }
+        fetch.start();
+        bench.until(() -> ends.get() == 1);
+        return answers;
     }
 
     @Test

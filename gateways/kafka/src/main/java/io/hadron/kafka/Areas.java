@@ -19,7 +19,7 @@ final class Areas {
         List<Area> areas = new ArrayList<>();
         areas.add(new TopicArea(host));
         areas.add(new TransactionArea(host));
-        areas.add(new RecordsArea());
+        areas.add(new RecordsArea(host));
         areas.add(new GroupArea(host));
         areas.add(new ShareArea());
         return areas;

@@ -7,12 +7,14 @@ import io.hadron.control.fetch.PartitionFetchResult;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.model.ObjectId;
+import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.calls.RequestFailure;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The door for a protocol that reads many partitions in one request. A connection has one. The
@@ -31,6 +33,11 @@ public final class PartitionReads {
 
     public record Part(MultiPartitionFetch.Wanted wanted, Reply<PartitionFetchResult> reply) {}
 
+    /**
+     * Two of these are equal while no partition has moved, and no right of the caller has changed.
+     */
+    public record Conditions(Guard guard, long layoutVersion, boolean suspended) {}
+
     public PartitionReads(ApiConnection connection) {
         this.connection = connection;
         this.node = connection.api.handlers;
@@ -40,11 +47,18 @@ public final class PartitionReads {
     /**
      * Starts a fetch. The failure of one partition ends the wait of all.
      *
+     * @param watching null for a reader that names all its partitions each time
      * @param done runs after the replies, which are called one after another
      * @return an action that ends the wait
      */
-    public Runnable fetch(List<Part> parts, MultiPartitionFetch.Limits limits, Runnable done) {
-        MultiPartitionFetch fetch = new MultiPartitionFetch(limits, ahead, done);
+    public Runnable fetch(
+            List<Part> parts,
+            MultiPartitionFetch.Limits limits,
+            MultiPartitionFetch.@Nullable Watching watching,
+            Runnable done) {
+        MultiPartitionFetch fetch =
+                new MultiPartitionFetch(
+                        limits, ahead, watching == null ? null : checked(watching), done);
         boolean failed = false;
         for (Part part : parts) {
             MultiPartitionFetch.Wanted wanted = part.wanted();
@@ -67,6 +81,23 @@ public final class PartitionReads {
             fetch.finish();
         }
         return fetch::finish;
+    }
+
+    public Conditions conditions() {
+        return new Conditions(
+                connection.checkpoint.guard(),
+                node.metadata.get().layoutVersion(),
+                connection.api.suspension() != null);
+    }
+
+    private MultiPartitionFetch.Watching checked(MultiPartitionFetch.Watching watching) {
+        return new MultiPartitionFetch.Watching(
+                watching.watch(),
+                group ->
+                        connection.checkpoint.atAnswer(
+                                FETCH,
+                                Needs.partition(Right.CONSUME, group),
+                                watching.replies().apply(group)));
     }
 
     private void audit(ObjectId stream, Needs needs) {

@@ -5,6 +5,7 @@ import io.hadron.control.fetch.PartitionFetchResult;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
+import io.hadron.kafka.api.Client;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.api.PayloadRecords;
 import io.hadron.kafka.records.Targets.Target;
@@ -14,11 +15,15 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.PartitionReads;
 import io.hadron.server.api.access.Right;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -32,6 +37,7 @@ import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.jspecify.annotations.Nullable;
 
 /** One Fetch request. The door calls its replies one after another, so it needs no lock. */
 final class Fetch {
@@ -40,41 +46,84 @@ final class Fetch {
     private static final short TOPIC_IDS_SINCE = 13;
     private static final short HINTS_SINCE = 16;
 
+    /** Marks a connection whose end will end its session. */
+    private record SessionOwner() {}
+
+    /** The answer of a partition in a session, before it is known to be news. */
+    private record Candidate(FetchSession.Entry entry, long group, PartitionData answer) {}
+
     private final Exchange<FetchRequest> exchange;
     private final boolean committedOnly;
+    private final @Nullable FetchSession session;
     private final FetchResponseData response = new FetchResponseData();
     private final Map<Long, PartitionReads.Part> parts = new LinkedHashMap<>();
+    private final List<Candidate> candidates = new ArrayList<>();
     private final List<Payload> payloads = new ArrayList<>();
     private boolean failed;
 
-    static void handle(Exchange<FetchRequest> exchange, Lookups lookups) {
-        if (exchange.request().metadata().isFull()) {
-            lookups.run(
-                    exchange,
-                    new Targets(exchange.door(), "FETCH", Right.CONSUME),
-                    targets -> new Fetch(exchange, targets)::start);
-        } else {
-            // Every answer has session id 0, so the session is another broker's.
+    static void handle(Exchange<FetchRequest> exchange, Lookups lookups, FetchSessions sessions) {
+        boolean committedOnly = Reads.committedOnly(exchange.request().data().isolationLevel());
+        FetchSession session;
+        try {
+            session = enter(exchange, sessions);
+        } catch (ApiException e) {
             exchange.answer(
                     FetchResponse.of(
-                            new FetchResponseData()
-                                    .setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code())));
+                            new FetchResponseData().setErrorCode(Errors.forException(e).code())));
+            return;
         }
+        // Read before the targets, so that the next fetch sees a change between the two.
+        Collection<FetchSession.Entry> due =
+                session == null
+                        ? List.of()
+                        : session.due(List.of(Reads.door(exchange).conditions(), committedOnly));
+        lookups.run(
+                exchange,
+                new Targets(exchange.door(), "FETCH", Right.CONSUME),
+                targets -> {
+                    Fetch fetch = new Fetch(exchange, committedOnly, session);
+                    if (session == null) {
+                        fetch.planRequest(targets);
+                    } else {
+                        fetch.planSession(targets, due);
+                    }
+                    return fetch::start;
+                });
     }
 
-    private Fetch(Exchange<FetchRequest> exchange, Targets targets) {
+    private static @Nullable FetchSession enter(
+            Exchange<FetchRequest> exchange, FetchSessions sessions) {
+        Client client = exchange.client();
+        if (!client.isOpen()) {
+            return null;
+        }
+        var _ =
+                client.state(
+                        SessionOwner.class,
+                        () -> {
+                            client.onClose(() -> sessions.end(client));
+                            return new SessionOwner();
+                        });
+        return sessions.enter(
+                client,
+                exchange.door().team(),
+                exchange.request().data(),
+                exchange.version() >= TOPIC_IDS_SINCE);
+    }
+
+    private Fetch(
+            Exchange<FetchRequest> exchange,
+            boolean committedOnly,
+            @Nullable FetchSession session) {
         this.exchange = exchange;
-        this.committedOnly = Reads.committedOnly(exchange.request().data().isolationLevel());
+        this.committedOnly = committedOnly;
+        this.session = session;
+    }
+
+    private void planRequest(Targets targets) {
         for (FetchTopic topic : exchange.request().data().topics()) {
-            var answers =
-                    new FetchableTopicResponse()
-                            .setTopic(topic.topic())
-                            .setTopicId(topic.topicId());
-            response.responses().add(answers);
-            IntFunction<Target> finder =
-                    exchange.version() >= TOPIC_IDS_SINCE
-                            ? targets.topic(topic.topicId())
-                            : targets.topic(topic.topic());
+            FetchableTopicResponse answers = addTopic(topic.topic(), topic.topicId());
+            IntFunction<Target> finder = finder(targets, topic.topic(), topic.topicId());
             for (FetchPartition asked : topic.partitions()) {
                 Target target = finder.apply(asked.partition());
                 if (!parts.containsKey(target.group())) {
@@ -84,13 +133,41 @@ final class Fetch {
         }
     }
 
+    private void planSession(Targets targets, Collection<FetchSession.Entry> due) {
+        Map<Object, IntFunction<Target>> finders = new HashMap<>();
+        for (FetchSession.Entry entry : due) {
+            FetchSession.Key key = entry.key;
+            Target target =
+                    finders.computeIfAbsent(
+                                    topicOf(key), _ -> finder(targets, key.topic(), key.topicId()))
+                            .apply(key.partition());
+            candidates.add(new Candidate(entry, target.group(), plan(entry.asked, target)));
+        }
+    }
+
+    private Object topicOf(FetchSession.Key key) {
+        return exchange.version() >= TOPIC_IDS_SINCE ? key.topicId() : key.topic();
+    }
+
+    private IntFunction<Target> finder(Targets targets, String topic, Uuid id) {
+        return exchange.version() >= TOPIC_IDS_SINCE ? targets.topic(id) : targets.topic(topic);
+    }
+
+    private FetchableTopicResponse addTopic(String topic, Uuid id) {
+        var answers = new FetchableTopicResponse().setTopic(topic).setTopicId(id);
+        response.responses().add(answers);
+        return answers;
+    }
+
+    private static PartitionData emptyAnswer(FetchPartition asked) {
+        return new PartitionData()
+                .setPartitionIndex(asked.partition())
+                .setHighWatermark(FetchResponse.INVALID_HIGH_WATERMARK)
+                .setRecords(PayloadRecords.EMPTY);
+    }
+
     private PartitionData plan(FetchPartition asked, Target target) {
-        PartitionData answer =
-                new PartitionData()
-                        .setPartitionIndex(asked.partition())
-                        .setErrorCode(target.error().code())
-                        .setHighWatermark(FetchResponse.INVALID_HIGH_WATERMARK)
-                        .setRecords(PayloadRecords.EMPTY);
+        PartitionData answer = emptyAnswer(asked).setErrorCode(target.error().code());
         if (target.isFound()) {
             var wanted =
                     new MultiPartitionFetch.Wanted(
@@ -116,12 +193,47 @@ final class Fetch {
                         (int) Math.min(request.maxBytes(), exchange.allowance()),
                         failed ? 0 : request.maxWaitMs(),
                         committedOnly);
+        FetchSession own = session;
+        var watching =
+                own == null
+                        ? null
+                        : new MultiPartitionFetch.Watching(
+                                own.watch(), group -> replyFor(own.woken(group), group));
         exchange.onHurry(
                 Reads.door(exchange)
-                        .fetch(
-                                List.copyOf(parts.values()),
-                                limits,
-                                () -> exchange.answer(FetchResponse.of(response), payloads)));
+                        .fetch(List.copyOf(parts.values()), limits, watching, this::finish));
+    }
+
+    private PartitionReply replyFor(FetchSession.Entry entry, long group) {
+        PartitionData answer = emptyAnswer(entry.asked);
+        candidates.add(new Candidate(entry, group, answer));
+        return new PartitionReply(group, entry.asked, answer);
+    }
+
+    private void finish() {
+        if (session != null) {
+            addNews(session);
+        }
+        exchange.answer(FetchResponse.of(response), payloads);
+    }
+
+    /** All of a new session is news, so its first answer is complete. */
+    private void addNews(FetchSession own) {
+        response.setSessionId(own.id);
+        Map<Object, FetchableTopicResponse> topics = new HashMap<>();
+        for (Candidate next : candidates) {
+            FetchSession.Key key = next.entry.key;
+            if (own.answered(next.entry, next.group, next.answer)) {
+                topics.computeIfAbsent(topicOf(key), _ -> addTopic(key.topic(), key.topicId()))
+                        .partitions()
+                        .add(next.answer);
+            }
+        }
+        for (Candidate next : candidates) {
+            if (FetchSession.hasRecords(next.answer)) {
+                own.served(next.entry);
+            }
+        }
     }
 
     /**

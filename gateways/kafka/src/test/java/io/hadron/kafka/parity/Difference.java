@@ -112,12 +112,6 @@ enum Difference {
                     && found.hadron().asInt() > 0;
         }
     },
-    FETCH_SESSIONS("are declined, so each Fetch names all its partitions") {
-        @Override
-        boolean allows(Mismatch found) {
-            return found.isAt("Fetch.hasSession");
-        }
-    },
     NEW_PRODUCERS(
             """
             must begin at sequence 0, so that no batch overtakes a lost first one. A producer that \
