@@ -2007,6 +2007,8 @@ export interface PipelineSpec {
     uses?: string[];
     /** The stage runs only if one of these stages is given up. */
     onFailure?: string[];
+    /** The stages whose work this compensation undoes. By default those whose outputs it gets. */
+    undoes?: string[];
     /** A list, as STAGE.OUTPUT. The stage runs once for each record. */
     each?: string;
     /** A pipeline of the namespace that does the stage, in place of a worker. */

@@ -65,6 +65,10 @@ class LoopRulesTest {
                     l; MANY / a; call: c; !with: l.o | is a list
                     l; MANY / a; call: c; each: l.o; !with: l.o | does not go with 'each'
                     w; BRANCH / a; call: c; !with: w.timeout | no record
+                    a / b; after: [a]; !undoes: [a] | is no compensation
+                    a / b / u; onFailure: [a]; !undoes: [b] | no stage before it
+                    a / u; onFailure: [a]; !undoes: [x] | no stage before it
+                    a / u; onFailure: [a]; !undoes: [a, a] | twice
                     a; !limit: {} | is empty
                     a; !limit: {rate: 0} | rate
                     a; !limit: {inFlight: 1, per: 1m} | no effect without 'rate'
@@ -129,5 +133,35 @@ class LoopRulesTest {
                     .startsWith(line + " ")
                     .contains(message);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    dependencies: [a.o] | repeats a with new idempotency keys
+                    after: [b] | as if nothing was undone
+                    dependencies: [a.o]; undoes: [] | ''
+                    undoes: [a] | ''
+                    """)
+    void warnsOfAChildWhoseUndoingIsAGuess(String fields, String message) {
+        String child = document("", "a; ONE / b; after: [a] / u; onFailure: [b]; " + fields);
+        String caller =
+                "\n---\n{kind: Pipeline, metadata: {name: q}, spec: {input: other, stages: [{name: x, call: p}]}}";
+
+        assertThat(guesses(child)).isEmpty();
+        assertThat(guesses(child + caller))
+                .hasSize(message.isEmpty() ? 0 : 1)
+                .allMatch(text -> text.contains(message));
+    }
+
+    private static List<String> guesses(String documents) {
+        DdlResult result = parse(documents);
+        assertThat(result.lint()).isEmpty();
+        return result.warnings().stream()
+                .filter(it -> it.advice().contains("'undoes'"))
+                .map(it -> it.message())
+                .toList();
     }
 }

@@ -7,9 +7,11 @@ import io.hadron.core.model.TenantSpec;
 import io.hadron.core.pipeline.decide.CallInput;
 import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.CopyItem;
+import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.NoticeBody;
 import io.hadron.core.pipeline.model.StartContext;
+import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.CallHeader;
@@ -31,9 +33,10 @@ import org.jspecify.annotations.Nullable;
  * The records between a caller and its child. Part of the stored format.
  *
  * <p>The {@link CallHeader} is {@code addressee/kind/sender/partition/offset}, and a caller adds
- * {@code /stage/item/id/tenant}. A call has the key, the value and the headers of the child's
- * event. Its type is moved aside, so that plain readers of the stream do not take it for that
- * event. The value of an answer is its {@link NoticeBody}, followed by the records of the results.
+ * {@code /stage/item/id/tenant/renewals}. A call has the key, the value and the headers of the
+ * child's event. Its type is moved aside, so that plain readers of the stream do not take it for
+ * that event. The value of an answer is its {@link NoticeBody}, followed by the records of the
+ * results.
  */
 final class CallRecords {
     private static final String ANSWER = "ANSWER";
@@ -58,14 +61,14 @@ final class CallRecords {
     }
 
     /**
-     * @param event null unless the call {@link NoticeBody.Call#starts}
+     * @param event null, like the task, unless the call {@link NoticeBody.Call#starts}
      */
     static ByteBuffer request(
             NoticeBody.Call call,
             String sender,
             int partition,
             long offset,
-            long tenant,
+            @Nullable StageRun task,
             @Nullable RecordView event,
             long nowMs) {
         List<RecordHeader> headers = new ArrayList<>();
@@ -90,7 +93,8 @@ final class CallRecords {
                         call.stage(),
                         call.item(),
                         call.id(),
-                        tenant));
+                        task == null ? 0 : task.instance.tenant(),
+                        task == null ? "" : task.childRenewals().text()));
         return BatchBuilder.single(
                 nowMs,
                 event == null ? null : event.copyKey(),
@@ -163,7 +167,8 @@ final class CallRecords {
                 new StartContext(
                         own != 0 || tenants == null ? own : Long.parseLong(parts[8]),
                         caller(),
-                        is(NoticeBody.Request.REMIND));
+                        is(NoticeBody.Request.REMIND),
+                        new KeyRenewals(parts[9]));
         return new Events.Found(found.event().with(context), found.bytes());
     }
 

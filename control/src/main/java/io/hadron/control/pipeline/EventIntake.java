@@ -2,6 +2,7 @@ package io.hadron.control.pipeline;
 
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.pipeline.model.EventIdentity;
+import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.StartContext;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
@@ -72,7 +73,10 @@ final class EventIntake {
                 tenant == 0
                         ? event
                         : new Events.Found(
-                                event.event().with(new StartContext(tenant, null, false)),
+                                event.event()
+                                        .with(
+                                                new StartContext(
+                                                        tenant, null, false, KeyRenewals.NONE)),
                                 event.bytes()),
                 record);
     }

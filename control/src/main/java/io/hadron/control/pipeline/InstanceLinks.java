@@ -5,8 +5,8 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartLimit;
 import io.hadron.core.pipeline.model.CallAddress;
-import io.hadron.core.pipeline.model.CallVerdict;
 import io.hadron.core.pipeline.model.InstancePhase;
+import io.hadron.core.pipeline.state.CallApplier;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.StageRun.ChildCall;
 import io.hadron.core.pipeline.state.WorkflowState;
@@ -56,15 +56,21 @@ record InstanceLinks(PipelineView view, InstanceView instance) {
     }
 
     private String whyParked(StageRun task) {
+        if (task.childRenewals().isUnknown()) {
+            return CallApplier.NO_SAFE_KEYS;
+        }
+        String keys =
+                task.childRenewals().isEmpty()
+                        ? "the same idempotency keys"
+                        : "new idempotency keys only for "
+                                + String.join(", ", task.childRenewals().stages());
         if (task.isUncertain()) {
             return "its child may have done its work. Look that up, and resolve this stage"
-                    + (instance.isCancelling()
-                            ? ""
-                            : ", or retry it with the same idempotency keys");
+                    + (instance.isCancelling() ? "" : ", or retry it with " + keys);
         }
-        return Objects.requireNonNull(task.child()).verdict() == CallVerdict.UNDONE
-                ? "its child has compensated, so a retry starts one with new idempotency keys"
-                : "";
+        return task.childRenewals().isEmpty()
+                ? ""
+                : "its child has compensated, so a retry starts one with " + keys;
     }
 
     private InstanceLink.Builder child(CallSpec call, StageRun task) {

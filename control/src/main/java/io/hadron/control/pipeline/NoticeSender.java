@@ -172,7 +172,7 @@ final class NoticeSender {
                         name(view).name().value(),
                         ownPartition(),
                         notice.offset(),
-                        task == null ? 0 : task.instance.tenant(),
+                        task,
                         call.starts() ? Events.record(event.getFirst()) : null,
                         wallMs());
         int partitions = input.spec().partitions();
@@ -201,11 +201,7 @@ final class NoticeSender {
                         : CallVerdict.UNKNOWN;
         writer.step(
                 new CallInput.Answer(
-                        id,
-                        new NoticeBody.Answer(caller, verdict, reason, List.of()),
-                        0,
-                        -1,
-                        List.of()));
+                        id, new NoticeBody.Answer(caller, verdict, reason), 0, -1, List.of()));
         return new CallInput.Drop(id);
     }
 

@@ -66,6 +66,29 @@ sealed interface FieldContent<S> {
         }
     }
 
+    /** A list whose absence differs from its being empty. */
+    record OptionalValues<S, T>(ValueType<T> type, FieldTable.Getter<S, List<T>> getter)
+            implements FieldContent<S> {
+        @Override
+        public ValueShape shape() {
+            return new ValueShape.ListOf(type.shape());
+        }
+
+        @Override
+        public @Nullable Object write(S spec, String namespace) {
+            List<T> values = getter.get(spec);
+            return values == null ? null : values.stream().map(type.writer()).toList();
+        }
+
+        @Override
+        public void flatten(S spec, String path, Map<String, String> texts) {
+            List<T> values = getter.get(spec);
+            if (values != null) {
+                texts.put(path, values.isEmpty() ? "[]" : joined(values, type.writer()));
+            }
+        }
+    }
+
     record Section<S, N>(FieldTable<N> table, FieldTable.Getter<S, N> getter)
             implements FieldContent<S> {
         @Override

@@ -76,6 +76,13 @@ public final class FieldTable<S> implements FieldPath {
         return add(new Field.Values<>(below(name), type), new FieldContent.Values<>(type, getter));
     }
 
+    <T> FieldRow<S, Field.Values<T>> optionalValues(
+            String name, ValueType<T> type, Getter<S, List<T>> getter) {
+        return add(
+                new Field.Values<>(below(name), type),
+                new FieldContent.OptionalValues<>(type, getter));
+    }
+
     <N> FieldRow<S, Field.Items> items(
             String name, FieldTable<N> table, Function<S, List<N>> getter) {
         return add(new Field.Items(below(name)), new FieldContent.Items<>(table, getter));

@@ -69,6 +69,11 @@ public final class StageFields {
     public static final Field.Values<String> ON_FAILURE =
             STAGE.values("onFailure", STAGE_NAME, StageSpec::onFailure)
                     .doc("The stage runs only if one of these stages is given up.");
+    public static final Field.Values<String> UNDOES =
+            STAGE.optionalValues("undoes", STAGE_NAME, StageSpec::undoes)
+                    .since(FeatureLevel.HANDLERS, "undoes")
+                    .doc(
+                            "The stages whose work this compensation undoes. By default those whose outputs it gets.");
     public static final Field<Dependency> EACH =
             STAGE.optional(
                             "each",
@@ -191,6 +196,7 @@ public final class StageFields {
                     "names no stage, so the stage can never run",
                     "name the stages whose failure starts this one");
         }
+        List<String> undoes = fields.get(UNDOES);
         CallSpec call = call(fields);
         StartLimit limit = LIMIT.read(fields);
         RepeatSpec repeat = repeat(fields, name);
@@ -211,7 +217,8 @@ public final class StageFields {
                         within,
                         repeat,
                         call,
-                        limit));
+                        limit,
+                        fields.has(UNDOES) ? undoes : null));
     }
 
     private static @Nullable RepeatSpec repeat(FieldSource stage, Optional<String> name) {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param repeat null unless the stage ends a loop
  * @param call null unless another pipeline does the stage. Its outputs are results of that pipeline
  * @param limit null = tasks start as soon as a worker has room
+ * @param undoes the stages whose work this compensation undoes; null = they follow from the edges
  */
 public record StageSpec(
         String name,
@@ -44,7 +45,9 @@ public record StageSpec(
         Duration within,
         @Nullable RepeatSpec repeat,
         @Nullable CallSpec call,
-        @Nullable StartLimit limit) {
+        @Nullable StartLimit limit,
+        @Nullable List<String> undoes) {
+
     public static final int MAX_OUTPUTS = 16;
     public static final int MAX_DEPENDENCIES = 16;
     public static final int MAX_ATTEMPTS = 1_000_000;
@@ -150,6 +153,7 @@ public record StageSpec(
         outputs = await != null && outputs.isEmpty() ? await.outputs() : List.copyOf(outputs);
         onFailure = List.copyOf(onFailure);
         uses = List.copyOf(uses);
+        undoes = undoes == null ? null : List.copyOf(undoes);
         Range.check("maxAttempts", maxAttempts, 1, MAX_ATTEMPTS);
         timeout = checkTimeout(timeout);
         within = Postponement.checkWithin(within);
@@ -185,6 +189,7 @@ public record StageSpec(
                 Postponement.DEFAULT_WITHIN,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -209,12 +214,20 @@ public record StageSpec(
                 within,
                 repeat,
                 call,
-                limit);
+                limit,
+                undoes);
     }
 
-    /** Tells whether the stage has {@code repeat}, {@code call}, {@code limit} or a queue. */
+    /**
+     * Tells whether the stage has {@code repeat}, {@code call}, {@code limit}, {@code undoes} or a
+     * queue.
+     */
     public boolean needsLoops() {
-        return repeat != null || call != null || limit != null || (await != null && await.queue);
+        return repeat != null
+                || call != null
+                || limit != null
+                || undoes != null
+                || (await != null && await.queue);
     }
 
     /** Tells whether workers do the stage. Otherwise it is a wait or a call. */
@@ -236,6 +249,7 @@ public record StageSpec(
                 + ", backoff=%s, await=%s, each=%s, onFailure=%s, uses=%s, parksUnknown=%s"
                         .formatted(backoff, await, each, onFailure, uses, parksUnknown)
                 + (hasOwnWithin() ? ", within=" + within : "")
+                + (undoes == null ? "" : ", undoes=" + undoes)
                 + (needsLoops() ? ", %s, %s, %s]".formatted(repeat, call, limit) : "]");
     }
 
@@ -262,6 +276,7 @@ public record StageSpec(
                 && repeat == null
                 && each == null
                 && onFailure.isEmpty()
+                && undoes == null
                 && !needsOutcomes()
                 && outputs.stream()
                         .noneMatch(

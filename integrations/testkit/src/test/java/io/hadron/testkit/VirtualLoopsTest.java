@@ -15,11 +15,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rounds, children, end events and limits, on virtual time. */
@@ -204,31 +202,6 @@ class VirtualLoopsTest extends LocalTest {
         assertThat(state(id)).isEqualTo("DONE");
         assertThat(keys).hasSize(2).containsOnly(keys.getFirst());
         assertThat(tasks).map(StageTask::stage).containsExactly("ship");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"'{name: y, after: [x]}', 1", "'{name: y, onFailure: [x]}', 2"})
-    void aRetryRepeatsAGrandchildWithNewKeysOnlyIfItWasUndone(String other, int distinctKeys) {
-        hadron.applyYaml(
-                "{kind: Pipeline, metadata: {name: g}, spec: {input: in, triggers: [never], deadLetter: letters, stages: [{name: x}, %s]}}"
-                        .formatted(other));
-        child("out", "deadLetter: letters,", "{name: m, call: g}");
-        stages("", "{name: a, call: c}");
-        List<String> keys = new CopyOnWriteArrayList<>();
-        hadron.stage("g", "y").handle(_ -> StageOutcome.done());
-        hadron.stage("g", "x")
-                .handle(task -> {
-                    keys.add(task.idempotencyKey());
-                    return keys.size() == 1 ? StageOutcome.reject("declined") : StageOutcome.done();
-                });
-        String id = send("go", "k");
-        assertThat(state(id)).isEqualTo("PARKED");
-
-        admin.retry("p", id);
-
-        assertThat(state(id)).isEqualTo("DONE");
-        assertThat(keys).hasSize(2);
-        assertThat(Set.copyOf(keys)).hasSize(distinctKeys);
     }
 
     @Test

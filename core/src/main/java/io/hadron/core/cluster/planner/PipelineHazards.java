@@ -106,17 +106,29 @@ public final class PipelineHazards {
                     .flatMap(stage -> stage.streams().stream())
                     .forEach(stream -> writers.putIfAbsent(stream, pipeline.ref()));
         }
+        Set<QualifiedName> called = new TreeSet<>();
+        documents.forEach(
+                caller -> noteCallees(called, caller.name(), (PipelineSpec) caller.spec()));
+        untouched.forEach(caller -> noteCallees(called, caller.name(), caller.spec()));
         for (DesiredObject pipeline : documents) {
             PipelineSpec spec = (PipelineSpec) pipeline.spec();
             compacted.check(pipeline, spec);
             if (StageRules.problems(pipeline, spec).isEmpty()) {
                 warnings.addAll(CompensationWarnings.of(pipeline, spec));
                 warnings.addAll(LoopWarnings.of(pipeline, spec));
+                if (called.contains(pipeline.name())) {
+                    warnings.addAll(LoopWarnings.ofChild(pipeline, spec));
+                }
                 checkOutputs(pipeline, spec, keyed);
                 checkInput(pipeline, spec, writers);
                 checkRetention(pipeline, spec);
             }
         }
+    }
+
+    private static void noteCallees(
+            Set<QualifiedName> called, QualifiedName caller, PipelineSpec spec) {
+        spec.callees().forEach(callee -> called.add(caller.sibling(callee)));
     }
 
     private static void noteKeyed(

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A stage, and the compensations that undo it. No field declares that, so it follows from the
- * edges: a compensation undoes the stages whose outputs it gets. If none gets an output of a stage,
- * those that name it in {@code after} undo it.
+ * A stage, and the compensations that undo it. Without {@code undoes}, that follows from the edges:
+ * a compensation undoes the stages whose outputs it gets. If none gets an output of a stage, those
+ * that name it in {@code after} undo it.
  *
  * @param outputs the outputs of the stage that the compensations get
  */
@@ -28,19 +28,29 @@ record Undoing(Node work, List<Node> compensations, List<Dependency> outputs) {
                 .toList();
     }
 
-    private static Undoing of(Node work, List<Node> all) {
+    private static Undoing of(Node work, List<Node> compensations) {
+        List<Node> all =
+                compensations.stream()
+                        .filter(node -> node.spec().undoes() == null || declares(node, work))
+                        .toList();
         List<Dependency> outputs =
                 all.stream().flatMap(node -> inputs(node, work)).distinct().toList();
         return new Undoing(
                 work,
                 all.stream()
                         .filter(node ->
-                                outputs.isEmpty()
-                                        ? node.spec().after().contains(work.name())
-                                                && !node.names(work)
-                                        : inputs(node, work).findAny().isPresent())
+                                declares(node, work)
+                                        || (outputs.isEmpty()
+                                                ? node.spec().after().contains(work.name())
+                                                        && !node.names(work)
+                                                : inputs(node, work).findAny().isPresent()))
                         .toList(),
                 outputs);
+    }
+
+    private static boolean declares(Node compensation, Node work) {
+        List<String> undoes = compensation.spec().undoes();
+        return undoes != null && undoes.contains(work.name());
     }
 
     private static Stream<Dependency> inputs(Node taker, Node giver) {
@@ -65,7 +75,7 @@ record Undoing(Node work, List<Node> compensations, List<Dependency> outputs) {
 
     /** Tells whether the stage has done something that this compensation would undo. */
     boolean isOwedBy(Node compensation, Rehearsal run) {
-        return outputs.isEmpty()
+        return inputs(compensation, work).findAny().isEmpty()
                 ? run.hasEffect(work)
                 : inputs(compensation, work).anyMatch(run::exists);
     }

@@ -250,6 +250,7 @@ public final class WorkflowRules {
     /** Reports the first stage of each chain that can never run. All other rules must hold. */
     void checkReach() {
         checkBothEnds();
+        checkUndoes();
         StageReach reach = new StageReach(spec);
         List<String> dead =
                 spec.stages().stream()
@@ -261,6 +262,35 @@ public final class WorkflowRules {
             if (spec.predecessors(stage).stream().noneMatch(dead::contains)) {
                 neverRuns(stage, StageRules.path(spec.stageIndex(name)), reach);
             }
+        }
+    }
+
+    private void checkUndoes() {
+        StageGraph graph = new StageGraph(spec);
+        for (StageGraph.Node node : graph.nodes()) {
+            List<String> undoes = node.spec().undoes();
+            if (undoes == null) {
+                continue;
+            }
+            String path = graph.path(node) + ".undoes";
+            if (!node.recovering() || node.spec().await() != null) {
+                invalid(
+                        path,
+                        node.name() + " is no compensation, so it undoes nothing",
+                        "remove 'undoes'");
+            }
+            checkDistinct(node.name(), path, undoes);
+            undoes.stream()
+                    .filter(name -> spec.stageIndex(name) < 0 || !node.follows(graph.node(name)))
+                    .findFirst()
+                    .ifPresent(name ->
+                            invalid(
+                                    path,
+                                    node.name()
+                                            + " undoes "
+                                            + name
+                                            + ", which is no stage before it",
+                                    "name an earlier stage, and add it to 'after' if need be"));
         }
     }
 

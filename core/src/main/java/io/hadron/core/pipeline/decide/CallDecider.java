@@ -80,11 +80,15 @@ record CallDecider(
                 task != null && leavesWorkToUndo(task, input)
                         ? CallVerdict.DONE
                         : input.answer().verdict();
-        // An operator may have brought a failed child to its end.
-        if (task == null
-                || !(task.isCalling()
-                        || (task.state() == StageRun.State.PARKED
-                                && verdict == CallVerdict.DONE))) {
+        if (task == null || !(task.isCalling() || concernsParked(task, input.answer()))) {
+            return;
+        }
+        if (verdict == CallVerdict.FAILED && hasOwedResults(task, input)) {
+            doubt(
+                    pipeline,
+                    task,
+                    input,
+                    "is CANCELLED with only a part of its results, which no compensation has got");
             return;
         }
         List<PipelineEntry.Piece> pieces = new ArrayList<>();
@@ -111,28 +115,44 @@ record CallDecider(
                     input.answer().reason(),
                     new DefiniteTaskResult.Done(absent, pieces, bytes));
         } else if (task.isCalling()) {
-            decide(
-                    pipeline.ref(task),
-                    task,
-                    input,
-                    CallVerdict.UNKNOWN,
-                    "is DONE, but " + problem,
-                    new DefiniteTaskResult.Done(0, List.of(), List.of()));
+            doubt(pipeline, task, input, "is DONE, but " + problem);
         }
+    }
+
+    private void doubt(
+            PartitionPipeline pipeline, StageRun task, CallInput.Answer input, String reason) {
+        decide(
+                pipeline.ref(task),
+                task,
+                input,
+                CallVerdict.UNKNOWN,
+                reason,
+                new DefiniteTaskResult.Done(0, List.of(), List.of()));
+    }
+
+    /** An operator may have run a failed child again, or brought it to its end. */
+    private static boolean concernsParked(StageRun task, NoticeBody.Answer answer) {
+        return task.state() == StageRun.State.PARKED
+                && (answer.verdict() == CallVerdict.DONE
+                        || (answer.renewals().isUnknown() && !task.childRenewals().isUnknown()));
+    }
+
+    private static boolean leavesWorkToUndo(StageRun task, CallInput.Answer input) {
+        return hasOwedResults(task, input)
+                && task.spec().outputs().stream()
+                        .allMatch(output -> output.optional() || recordsOf(input, output) != null);
     }
 
     /**
      * Tells whether a child that was cancelled with its caller has results that a compensation
      * needs.
      */
-    private static boolean leavesWorkToUndo(StageRun task, CallInput.Answer input) {
-        List<StageSpec.Output> outputs = task.spec().outputs();
+    private static boolean hasOwedResults(StageRun task, CallInput.Answer input) {
         return task.isCalling()
                 && task.instance.cancels(task.stage())
                 && task.instance.owesOutcome(task.stage())
-                && outputs.stream().anyMatch(output -> recordsOf(input, output) != null)
-                && outputs.stream()
-                        .allMatch(output -> output.optional() || recordsOf(input, output) != null);
+                && task.spec().outputs().stream()
+                        .anyMatch(output -> recordsOf(input, output) != null);
     }
 
     private void decide(
@@ -156,7 +176,8 @@ record CallDecider(
                         input.offset(),
                         reason.isEmpty() ? "" : TimelineNote.shorten(child + reason),
                         outputs.absent(),
-                        outputs.pieces()),
+                        outputs.pieces(),
+                        input.answer().renewals()),
                 outputs.bytes());
     }
 

@@ -8,6 +8,7 @@ import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineEntry.Ordered;
 import io.hadron.core.pipeline.model.PipelineEntry.PauseChanged;
+import io.hadron.core.pipeline.state.CallApplier;
 import io.hadron.core.pipeline.state.OpenLogRecord;
 import io.hadron.core.pipeline.state.OrderApplier;
 import io.hadron.core.pipeline.state.PackedInstance;
@@ -104,6 +105,14 @@ record OrderDecider(
                             + caller.offset()
                             + " has been told of the failure, and may have gone on. Retry or redrive the first caller instead, which starts a new child");
         }
+        if ((order == Order.RETRY || order == Order.RETRY_LATEST)
+                && instance.tasks().stream()
+                        .filter(task ->
+                                task.state() == StageRun.State.PARKED
+                                        && stage.orElse(task.stage()) == task.stage())
+                        .allMatch(task -> task.childRenewals().isUnknown())) {
+            return new Unfit(CallApplier.NO_SAFE_KEYS);
+        }
         if (order.takesEnded()) {
             long keyCheck = instance.flow() == null ? 0 : instance.flow().keyCheck;
             if (pipeline.graph().spec().unique()
@@ -124,7 +133,9 @@ record OrderDecider(
         RevisionChange change = new RevisionChange(instance, instance.graph(), pipeline.graph());
         BitSet anew = OrderApplier.anew(instance, order, stage);
         for (StageRun task : order.isRerun() ? List.<StageRun>of() : instance.tasks()) {
-            if (anew.get(task.stage()) && task.needsOutcome() && !change.keepsPlace(task.stage())) {
+            if (anew.get(task.stage())
+                    && (task.needsOutcome() || !task.childRenewals().isEmpty())
+                    && !change.keepsPlace(task.stage())) {
                 return new Unfit(
                         "the stage "
                                 + task.spec().name()

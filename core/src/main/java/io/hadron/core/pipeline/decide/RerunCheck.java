@@ -6,6 +6,7 @@ import io.hadron.core.pipeline.state.RevisionGraph;
 import io.hadron.core.pipeline.state.StageRun;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checks from which stages an ended instance may run again. */
@@ -61,16 +62,29 @@ record RerunCheck(PipelineInstance instance, RevisionGraph graph) {
                     && anew.get(run.stage())
                     && recovering.get(run.stage())
                     && run.has(StageRun.State.DONE)) {
-                for (WorkflowGraph.Source need : graph.flow.node(run.stage()).sources()) {
-                    if (!anew.get(need.stage()) && isWork(need)) {
-                        return run.spec().name()
-                                + " may have undone "
-                                + graph.stage(need.stage()).name();
+                for (int work : undoneBy(run)) {
+                    if (!anew.get(work)) {
+                        return run.spec().name() + " may have undone " + graph.stage(work).name();
                     }
                 }
             }
         }
         return null;
+    }
+
+    private List<Integer> undoneBy(StageRun compensation) {
+        List<String> declared = compensation.spec().undoes();
+        return declared != null
+                ? declared.stream()
+                        .map(graph.spec()::stageIndex)
+                        .filter(work ->
+                                instance.stageRun(work) instanceof StageRun run
+                                        && run.has(StageRun.State.DONE))
+                        .toList()
+                : graph.flow.node(compensation.stage()).sources().stream()
+                        .filter(this::isWork)
+                        .map(WorkflowGraph.Source::stage)
+                        .toList();
     }
 
     private boolean isWork(WorkflowGraph.Source source) {

@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline.decide;
 
 import io.hadron.core.pipeline.model.EventIdentity;
+import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.state.OpenLogRecord;
 import io.hadron.core.pipeline.state.PartitionPipeline;
@@ -24,7 +25,14 @@ record TaskKeyChooser(PartitionPipeline pipeline, PipelineWorkers workerTable) {
             Map.Entry<Long, Long> restored = pipeline.keyIds().floorEntry(instance.offset);
             long id = restored == null ? pipeline.id.value() : restored.getValue();
             return new StageKeyBuilder(
-                    pipeline.name, id, instance.offset, null, stage, round > 1, round);
+                    pipeline.name,
+                    id,
+                    instance.offset,
+                    null,
+                    stage,
+                    round > 1,
+                    round,
+                    KeyRenewals.NONE);
         }
         return new StageKeyBuilder(
                 pipeline.name,
@@ -33,14 +41,17 @@ record TaskKeyChooser(PartitionPipeline pipeline, PipelineWorkers workerTable) {
                 byWork(instance, stage) ? event.work() : null,
                 stage,
                 true,
-                round);
+                round,
+                instance.renewals());
     }
 
     /** Returns the key of a task that goes to a worker, and logs its form if that was open. */
     StageKeyBuilder fix(StageRun run, OpenLogRecord record) {
         PipelineInstance instance = run.instance;
         StageKeyBuilder key = of(instance, run.spec().name());
-        if (hasWork(instance) && pipeline.keyForms.byWork(key.stage(), instance.offset) == null) {
+        if (hasWork(instance)
+                && instance.caller() == null
+                && pipeline.keyForms.byWork(key.stage(), instance.offset) == null) {
             record.decide(
                     new PipelineEntry.KeysChosen(
                             pipeline.id, key.stage(), instance.offset + 1, key.work() != null));
@@ -91,6 +102,10 @@ record TaskKeyChooser(PartitionPipeline pipeline, PipelineWorkers workerTable) {
     private boolean byWork(PipelineInstance instance, String stage) {
         if (!hasWork(instance)) {
             return false;
+        }
+        if (instance.caller() != null) {
+            // The next child of the same call has another place, and must repeat the key.
+            return true;
         }
         Boolean chosen = pipeline.keyForms.byWork(stage, instance.offset);
         // The workers of all stages count, since a compensation builds the key of its cause.

@@ -40,7 +40,8 @@ public sealed interface CallEntry extends PipelineEntry.OfCalls {
             long offset,
             String reason,
             int absent,
-            List<Piece> pieces)
+            List<Piece> pieces,
+            KeyRenewals renewals)
             implements CallEntry {
         @Override
         public ObjectId pipeline() {
@@ -75,6 +76,7 @@ public sealed interface CallEntry extends PipelineEntry.OfCalls {
                 out.writeText(e.reason());
                 out.writeNumber(e.absent());
                 WorkflowEntryCodec.writePieces(out, e.pieces());
+                e.renewals().write(out);
             }
             case Recalled e -> {
                 PipelineLogCodec.numbers(out, RECALLED, id);
@@ -105,7 +107,8 @@ public sealed interface CallEntry extends PipelineEntry.OfCalls {
                             in.readNumber() - 1,
                             in.readText(),
                             in.readInt(),
-                            WorkflowEntryCodec.readPieces(in));
+                            WorkflowEntryCodec.readPieces(in),
+                            KeyRenewals.read(in));
             case RECALLED -> new Recalled(in.readObject(), CallAddress.read(in));
             case REMINDED -> new Reminded(in.readObject(), in.readNumber(), in.readText());
             default -> new CalleeSeen(in.readObject(), in.readText(), in.readSigned());

@@ -11,6 +11,7 @@ import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartLimit;
 import io.hadron.core.model.TenantSpec;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,11 @@ final class LoopSpecCodec {
         if (limit != null) {
             PipelineLogCodec.numbers(out, limit.rate(), limit.per().toMillis(), limit.inFlight());
         }
+        List<String> undoes = stage.undoes();
+        out.writeFlag(undoes != null);
+        if (undoes != null) {
+            ListCodec.write(out, undoes, out::writeText);
+        }
     }
 
     static @Nullable RepeatSpec readRepeat(ByteReader in) {
@@ -100,5 +106,9 @@ final class LoopSpecCodec {
         return in.readFlag()
                 ? new StartLimit(in.readInt(), Duration.ofMillis(in.readNumber()), in.readInt())
                 : null;
+    }
+
+    static @Nullable List<String> readUndoes(ByteReader in) {
+        return in.readFlag() ? ListCodec.read(in, in::readText) : null;
     }
 }

@@ -6,11 +6,11 @@ import io.hadron.core.machine.MalformedConsumerDataException;
 import java.util.List;
 
 /**
- * What an instance has to tell another pipeline, or the stream of its {@code events}. Part of the
- * stored format.
+ * A message from an instance to another pipeline, or to the stream of its {@code events}. Part of
+ * the stored format.
  */
 public sealed interface NoticeBody {
-    /** What a caller wants of its child. Stored by position. */
+    /** The request of a caller to its child. Stored by position. */
     enum Request {
         START,
         REMIND,
@@ -34,8 +34,18 @@ public sealed interface NoticeBody {
     }
 
     /** To a caller. The payloads are the records of the results. */
-    record Answer(CallAddress caller, CallVerdict verdict, String reason, List<Result> results)
-            implements NoticeBody {}
+    record Answer(
+            CallAddress caller,
+            CallVerdict verdict,
+            String reason,
+            List<Result> results,
+            KeyRenewals renewals)
+            implements NoticeBody {
+        /** Creates an answer that has no results, and reports no undone work. */
+        public Answer(CallAddress caller, CallVerdict verdict, String reason) {
+            this(caller, verdict, reason, List.of(), KeyRenewals.NONE);
+        }
+    }
 
     /**
      * An end, or a change to parked. The payloads are the instance's event, and then the records of
@@ -78,6 +88,7 @@ public sealed interface NoticeBody {
                 out.writeNumber(CallVerdict.ALL.indexOf(answer.verdict));
                 out.writeText(answer.reason);
                 write(out, answer.results);
+                answer.renewals.write(out);
             }
             case End end -> {
                 out.writeNumber(2);
@@ -106,7 +117,8 @@ public sealed interface NoticeBody {
                             CallAddress.read(in),
                             EntryEnums.read(in, CallVerdict.ALL),
                             in.readText(),
-                            results(in));
+                            results(in),
+                            KeyRenewals.read(in));
             case 2 ->
                     new End(
                             in.readText(),

@@ -200,7 +200,8 @@ public final class PipelineSpecCodec {
                         : Postponement.DEFAULT_WITHIN,
                 version >= LOOPS ? LoopSpecCodec.readRepeat(in) : null,
                 version >= LOOPS ? LoopSpecCodec.readCall(in) : null,
-                version >= LOOPS ? LoopSpecCodec.readLimit(in) : null);
+                version >= LOOPS ? LoopSpecCodec.readLimit(in) : null,
+                version >= LOOPS ? LoopSpecCodec.readUndoes(in) : null);
     }
 
     private static StageSpec.Output readOutput(ByteReader in, boolean workflow) {

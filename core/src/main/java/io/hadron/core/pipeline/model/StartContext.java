@@ -5,13 +5,15 @@ import io.hadron.core.machine.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an instance knows of its event beyond the key, from feature level 19 on.
+ * The tenant and the caller of an instance, from feature level 19 on.
  *
  * @param tenant a positive hash; 0 = none
  * @param caller null = a trigger starts the instance
  * @param reminder the caller has sent this call before
+ * @param renewals the work that earlier children of the calling task have undone
  */
-public record StartContext(long tenant, @Nullable CallAddress caller, boolean reminder) {
+public record StartContext(
+        long tenant, @Nullable CallAddress caller, boolean reminder, KeyRenewals renewals) {
     void write(ByteWriter out) {
         out.writeNumber(tenant);
         out.writeFlag(caller != null);
@@ -19,10 +21,14 @@ public record StartContext(long tenant, @Nullable CallAddress caller, boolean re
             caller.write(out);
         }
         out.writeFlag(reminder);
+        renewals.write(out);
     }
 
     static StartContext read(ByteReader in) {
         return new StartContext(
-                in.readNumber(), in.readFlag() ? CallAddress.read(in) : null, in.readFlag());
+                in.readNumber(),
+                in.readFlag() ? CallAddress.read(in) : null,
+                in.readFlag(),
+                KeyRenewals.read(in));
     }
 }

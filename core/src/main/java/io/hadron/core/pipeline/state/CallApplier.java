@@ -8,6 +8,7 @@ import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.CallEntry;
 import io.hadron.core.pipeline.model.CallVerdict;
+import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.NoticeBody;
 import io.hadron.core.pipeline.model.NoticeBody.Request;
@@ -33,6 +34,10 @@ import org.jspecify.annotations.Nullable;
 public final class CallApplier {
     /** No driver computes this mark, so it makes the next leader remind all children. */
     private static final long UNSEEN = 0;
+
+    /** The reason why a call is not repeated. */
+    public static final String NO_SAFE_KEYS =
+            "its child may have undone a part of its work, so another child could repeat that work or skip it. Rerun the child from the right stage, resolve this stage, or cancel the instance";
 
     /** See {@link CallEntry.CalleeSeen}. */
     private final SortedMap<String, Long> marks = new TreeMap<>();
@@ -65,16 +70,21 @@ public final class CallApplier {
     /** Begins a task. One that has lost track of its last child asks for that child again. */
     void begin(StageRun task) {
         ChildCall last = task.child;
+        if (task.childRenewals().isUnknown()) {
+            pipeline.queue(task).remove(task);
+            pipeline.park(task, task.sinceMs, NO_SAFE_KEYS);
+            return;
+        }
         if (last == null
                 || !task.is(StageRunFlag.TRIED)
                 || (last.verdict() == CallVerdict.UNCERTAIN
                         && !task.instance.cancels(task.stage))) {
             // A second child of one caller has the work of the first, but its own calls.
             CallAddress caller = task.instance.caller();
-            int generation =
+            KeyRenewals renewals =
                     last == null
-                            ? 0
-                            : last.generation() + (last.verdict() == CallVerdict.UNDONE ? 1 : 0);
+                            ? task.instance.renewals().below(task.childPrefix())
+                            : last.renewals();
             UUID id =
                     task.workId(
                             pipeline,
@@ -87,7 +97,7 @@ public final class CallApplier {
             task.child =
                     new ChildCall(
                             id.getMostSignificantBits() ^ id.getLeastSignificantBits(),
-                            generation,
+                            renewals,
                             CallVerdict.OPEN,
                             -1,
                             -1);
@@ -141,9 +151,11 @@ public final class CallApplier {
                                 : List.of()));
     }
 
-    /** The child's idempotency keys follow from this id. */
+    /**
+     * The idempotency keys of all children of a task follow from this id, and from their renewals.
+     */
     private UUID work(StageRun task) {
-        return task.workId(pipeline, "child " + child(task).generation());
+        return task.workId(pipeline, "child");
     }
 
     private static ChildCall child(StageRun task) {
@@ -231,16 +243,21 @@ public final class CallApplier {
         StageRun task =
                 Objects.requireNonNull(instance.task(entry.ref().stage(), entry.ref().item()));
         Invariant.check(
-                task.isCalling()
-                        || (task.state == StageRun.State.PARKED
-                                && entry.verdict() == CallVerdict.DONE),
+                task.isCalling() || task.state == StageRun.State.PARKED,
                 "an answer for a task that is %s",
                 task.state);
         ChildCall call = child(task);
+        KeyRenewals renewals = call.renewals().merge("", entry.renewals());
+        if (!task.isCalling() && entry.verdict() != CallVerdict.DONE) {
+            task.child =
+                    new ChildCall(
+                            call.id(), renewals, call.verdict(), call.partition(), call.offset());
+            return;
+        }
         task.child =
                 new ChildCall(
                         call.id(),
-                        call.generation(),
+                        renewals,
                         entry.verdict(),
                         entry.offset() < 0 ? call.partition() : entry.partition(),
                         entry.offset());

@@ -5,15 +5,23 @@ import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.CallVerdict;
 import io.hadron.core.pipeline.model.InstancePhase;
+import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.NoticeBody;
+import io.hadron.core.pipeline.model.StageRunFlag;
 import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.model.UndoneStages;
 import io.hadron.core.pipeline.model.WorkflowGraph;
 import io.hadron.core.pipeline.state.NoticeQueue.InstanceNotice;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a caller, and the stream of {@code events}, how an unpacked instance has ended. Part of the
@@ -53,7 +61,7 @@ record EndReporter(PartitionPipeline pipeline) {
                         Math.max(0, atMs + aheadMs),
                         stage < 0 ? "" : instance.graph.stage(stage).name(),
                         reason(instance, stage),
-                        results(instance, blobs));
+                        results(instance, _ -> true, blobs));
         pipeline.notices.add(
                 new InstanceNotice(
                         instance.offset,
@@ -91,51 +99,47 @@ record EndReporter(PartitionPipeline pipeline) {
     }
 
     void refuse(CallAddress caller, CallVerdict verdict, String reason) {
-        add(-1, 0, new NoticeBody.Answer(caller, verdict, reason, List.of()), List.of());
+        add(-1, 0, new NoticeBody.Answer(caller, verdict, reason), List.of());
     }
 
     void answer(PipelineInstance child, CallAddress caller) {
         List<PayloadRef> blobs = new ArrayList<>();
+        UndoneWork undone = new UndoneWork(child);
         NoticeBody.Answer answer;
         if (!child.phase.isEnded()) {
-            answer = new NoticeBody.Answer(caller, CallVerdict.OPEN, "", List.of());
-        } else if (child.phase == InstancePhase.DONE) {
-            answer = new NoticeBody.Answer(caller, CallVerdict.DONE, "", results(child, blobs));
-        } else {
-            int stage = failedStage(child);
-            boolean undone =
-                    child.graph.flow.recovering.stream()
-                                    .mapToObj(child::stageRun)
-                                    .anyMatch(run ->
-                                            run != null && run.state != StageRun.State.STOPPED)
-                            || child.tasks().stream().anyMatch(EndReporter::hasUndoneChild);
-            boolean uncertain = child.tasks().stream().anyMatch(EndReporter::isUndecided);
-            CallVerdict verdict =
-                    uncertain
-                            ? CallVerdict.UNCERTAIN
-                            : undone ? CallVerdict.UNDONE : CallVerdict.FAILED;
-            // The caller's compensation needs the results that nobody here has undone.
-            boolean leavesResults =
-                    verdict == CallVerdict.FAILED && child.phase == InstancePhase.CANCELLED;
             answer =
                     new NoticeBody.Answer(
                             caller,
-                            verdict,
+                            CallVerdict.OPEN,
+                            "",
+                            List.of(),
+                            child.run > 1 ? KeyRenewals.UNKNOWN : KeyRenewals.NONE);
+        } else if (child.phase == InstancePhase.DONE) {
+            answer =
+                    new NoticeBody.Answer(
+                            caller,
+                            CallVerdict.DONE,
+                            "",
+                            results(child, _ -> true, blobs),
+                            undone.renewals());
+        } else {
+            int stage = failedStage(child);
+            boolean uncertain = child.tasks().stream().anyMatch(EndReporter::isUndecided);
+            // The caller's compensation needs the results that nobody here has undone.
+            boolean leavesResults = !uncertain && child.phase == InstancePhase.CANCELLED;
+            answer =
+                    new NoticeBody.Answer(
+                            caller,
+                            uncertain ? CallVerdict.UNCERTAIN : CallVerdict.FAILED,
                             "is "
                                     + child.phase
                                     + (uncertain ? " with an unknown outcome: " : ": ")
                                     + (stage < 0 ? "" : child.graph.stage(stage).name() + ": ")
                                     + reason(child, stage),
-                            leavesResults ? results(child, blobs) : List.of());
+                            leavesResults ? results(child, undone::stands, blobs) : List.of(),
+                            undone.renewals());
         }
         add(child.offset, child.hops, answer, blobs);
-    }
-
-    /** Tells whether repeating a call with its first keys could meet work that was undone. */
-    private static boolean hasUndoneChild(StageRun task) {
-        return task.child != null
-                && task.state != StageRun.State.DONE
-                && (task.child.verdict() == CallVerdict.UNDONE || task.child.generation() > 0);
     }
 
     /** Tells whether the end of an instance has cut off a task that may have had its effect. */
@@ -158,12 +162,14 @@ record EndReporter(PartitionPipeline pipeline) {
     }
 
     private static List<NoticeBody.Result> results(
-            PipelineInstance instance, List<PayloadRef> blobs) {
+            PipelineInstance instance, IntPredicate stands, List<PayloadRef> blobs) {
         List<NoticeBody.Result> results = new ArrayList<>();
         for (WorkflowGraph.Source source : instance.graph.flow.returns) {
             StageSpec stage = instance.graph.stage(source.stage());
             List<PayloadRef> records =
-                    instance.gives(source) ? WorkflowTaskInputs.records(instance, source) : null;
+                    instance.gives(source) && stands.test(source.stage())
+                            ? WorkflowTaskInputs.records(instance, source)
+                            : null;
             blobs.addAll(records == null ? List.of() : records);
             results.add(
                     new NoticeBody.Result(
@@ -212,5 +218,113 @@ record EndReporter(PartitionPipeline pipeline) {
             }
         }
         return "";
+    }
+
+    /** Finds the work that the compensations of an ended child have undone. */
+    private record UndoneWork(PipelineInstance child) {
+        private List<Integer> undoneBy(int stage) {
+            StageRun run = child.runs[stage];
+            return run != null
+                            && child.graph.flow.recovering.get(stage)
+                            && run.tasks().stream()
+                                    .anyMatch(task -> mayHaveEffect(task) || task.child != null)
+                    ? new UndoneStages(child.graph.spec(), child.graph.flow).by(stage)
+                    : List.of();
+        }
+
+        private static boolean mayHaveEffect(StageRun task) {
+            return task.state == StageRun.State.DONE || task.isUncertain();
+        }
+
+        boolean stands(int work) {
+            BitSet recovering = child.graph.flow.recovering;
+            return !recovering.get(work)
+                    && recovering.stream().noneMatch(stage -> undoneBy(stage).contains(work));
+        }
+
+        /** Returns the renewals for the next child of the same task. */
+        KeyRenewals renewals() {
+            // A rerun has keys that no further child can repeat.
+            KeyRenewals all =
+                    child.run > 1
+                            ? KeyRenewals.UNKNOWN
+                            : child.renewals()
+                                    .merge("", child.requireFlow().openContext().pastRenewals);
+            for (StageRun task : child.tasks()) {
+                all =
+                        task.child == null
+                                ? all
+                                : all.merge(task.childPrefix(), task.childRenewals());
+            }
+            BitSet renewed = renewedStages();
+            if (renewed == null) {
+                return KeyRenewals.UNKNOWN;
+            }
+            SortedMap<String, Integer> counts = new TreeMap<>();
+            renewed.stream()
+                    .forEach(stage -> {
+                        String name = child.graph.stage(stage).name();
+                        int round = child.round(stage);
+                        counts.put(
+                                KeyRenewals.path(name, round),
+                                child.renewals().count(name, round) + 1);
+                    });
+            return all.merge("", KeyRenewals.of(counts));
+        }
+
+        /**
+         * Returns the undone stages, and the compensations that must be able to undo them again.
+         * Returns null if an undoing may be partial.
+         */
+        private @Nullable BitSet renewedStages() {
+            WorkflowGraph graph = child.graph.flow;
+            DerivedStageStates states = new DerivedStageStates(child);
+            BitSet undoing = new BitSet();
+            BitSet renewed = new BitSet();
+            for (int stage : graph.order) {
+                List<Integer> undone = undoneBy(stage);
+                List<WorkflowGraph.Source> inputs = graph.node(stage).sources();
+                boolean continues =
+                        graph.recovering.get(stage)
+                                && inputs.stream().anyMatch(input -> undoing.get(input.stage()));
+                if ((undone.isEmpty() && !continues)
+                        || states.of(stage) == StageRun.State.SKIPPED) {
+                    continue;
+                }
+                // The state of a loop may hold the receipts of any of its rounds.
+                if (states.of(stage) != StageRun.State.DONE
+                        || inputs.stream().anyMatch(input -> child.again(input) != null)) {
+                    return null;
+                }
+                undoing.set(stage);
+                for (int work : undone) {
+                    StageRun run = child.runs[work];
+                    if (run != null && isUnclear(run, child.graph.stage(stage))) {
+                        return null;
+                    }
+                    if (run != null && run.has(StageRun.State.DONE)) {
+                        renewed.set(work);
+                    }
+                }
+            }
+            renewed.or(undoing);
+            return renewed;
+        }
+
+        /**
+         * A key stands for all items of a stage, and a result of a call for unknown stages of its
+         * child.
+         */
+        private static boolean isUnclear(StageRun work, StageSpec compensation) {
+            boolean done = work.has(StageRun.State.DONE);
+            return work.tasks().stream()
+                    .anyMatch(task ->
+                            task.isUncertain()
+                                    || (task.child != null
+                                            && (done || compensation.undoes() != null))
+                                    || (done
+                                            && task.state != StageRun.State.DONE
+                                            && !task.is(StageRunFlag.REJECTED)));
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.pipeline.model.CallAddress;
+import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
 import java.util.ArrayList;
@@ -33,8 +34,17 @@ final class InstanceContext {
      */
     int reports;
 
+    /** See {@code StartContext.renewals}. The keys of this instance follow from them. */
+    KeyRenewals renewals = KeyRenewals.NONE;
+
+    /** The renewals of the calls of finished rounds. Only an instance with a caller keeps them. */
+    KeyRenewals pastRenewals = KeyRenewals.NONE;
+
     int heapBytes() {
-        return HEAP_BYTES + LOOP_BYTES * loops.size();
+        return HEAP_BYTES
+                + LOOP_BYTES * loops.size()
+                + renewals.heapBytes()
+                + pastRenewals.heapBytes();
     }
 
     @Nullable LoopRounds loop(int stage) {
@@ -51,6 +61,8 @@ final class InstanceContext {
         out.writeFlag(caller != null);
         if (caller != null) {
             caller.write(out);
+            renewals.write(out);
+            pastRenewals.write(out);
         }
         ListCodec.write(
                 out,
@@ -67,7 +79,11 @@ final class InstanceContext {
         context.tenant = in.readNumber();
         context.begunMs = in.readNumber();
         context.reports = in.readInt();
-        context.caller = in.readFlag() ? CallAddress.read(in) : null;
+        if (in.readFlag()) {
+            context.caller = CallAddress.read(in);
+            context.renewals = KeyRenewals.read(in);
+            context.pastRenewals = KeyRenewals.read(in);
+        }
         ListCodec.each(
                 in,
                 () -> {

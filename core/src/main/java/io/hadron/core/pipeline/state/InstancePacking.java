@@ -123,6 +123,7 @@ public final class InstancePacking {
                 InstanceHeapSizes.INSTANCE
                         + flow.listBytes
                         + (flow.context == null ? 0 : flow.context.heapBytes())
+                        + renewalBytes(instance)
                         + EventIdentity.heapBytes(instance.identity);
         bytes +=
                 ended || instance.phase == InstancePhase.RUNNING
@@ -224,6 +225,12 @@ public final class InstancePacking {
             }
         }
         return records;
+    }
+
+    private static int renewalBytes(PipelineInstance instance) {
+        return instance.graph.flow.hasCalls
+                ? instance.tasks().stream().mapToInt(task -> task.childRenewals().heapBytes()).sum()
+                : 0;
     }
 
     private static int unpackedBytes(PipelineInstance instance) {

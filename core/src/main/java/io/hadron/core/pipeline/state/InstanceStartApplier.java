@@ -111,6 +111,7 @@ final class InstanceStartApplier {
         if (context != null) {
             instance.requireFlow().openContext().tenant = context.tenant();
             instance.requireFlow().openContext().caller = context.caller();
+            instance.requireFlow().openContext().renewals = context.renewals();
         }
         pipeline.waits.beginTimeout(
                 instance, Math.max(atMs, event.dueMs() - pipeline.waits.wallAheadMs));

@@ -63,6 +63,7 @@ record LoopApplier(PartitionPipeline pipeline, PipelineInstance instance, long a
                 if (run == null) {
                     pipeline.queue(instance.graph.stage(stage)).skipped++;
                 } else {
+                    keepRenewals(run);
                     pipeline.forget(run);
                 }
             }
@@ -79,6 +80,20 @@ record LoopApplier(PartitionPipeline pipeline, PipelineInstance instance, long a
                                                         && note.kind()
                                                                 != TimelineNote.Kind.IGNORED))
                         .toArray(TimelineNote[]::new);
+    }
+
+    /**
+     * The next child of this instance's caller repeats the finished rounds, and needs their keys.
+     */
+    private void keepRenewals(StageRun run) {
+        InstanceContext context = instance.requireFlow().openContext();
+        for (StageRun task :
+                context.caller == null || run.spec().call() == null
+                        ? List.<StageRun>of()
+                        : run.tasks()) {
+            context.pastRenewals =
+                    context.pastRenewals.merge(task.childPrefix(), task.childRenewals());
+        }
     }
 
     /** An event belongs to one round, unless its wait has a queue. */

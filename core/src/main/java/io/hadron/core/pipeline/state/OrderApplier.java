@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineEntry.Ordered;
@@ -197,6 +198,10 @@ public final class OrderApplier {
         note(TimelineNote.Kind.RERUN, entry.stage().orElse(TimelineNote.NO_STAGE), instance.run);
         revise();
         reopen();
+        CallAddress caller = instance.caller();
+        if (caller != null && !instance.phase.isEnded()) {
+            pipeline.ends.answer(instance, caller);
+        }
     }
 
     /** The unfinished stages begin again in the same run, and so with their idempotency keys. */

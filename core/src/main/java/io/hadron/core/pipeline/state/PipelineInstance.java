@@ -6,6 +6,7 @@ import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.InstanceTimeline;
+import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.StageRunFlag;
 import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.model.WorkflowGraph;
@@ -173,6 +174,12 @@ public final class PipelineInstance {
     public @Nullable CallAddress caller() {
         InstanceContext context = context();
         return context == null ? null : context.caller;
+    }
+
+    /** See {@code StartContext.renewals}. */
+    public KeyRenewals renewals() {
+        InstanceContext context = context();
+        return context == null ? KeyRenewals.NONE : context.renewals;
     }
 
     RowKey childKey() {

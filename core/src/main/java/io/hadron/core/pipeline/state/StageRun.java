@@ -5,6 +5,7 @@ import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.CallVerdict;
 import io.hadron.core.pipeline.model.InstancePhase;
+import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.model.StageRunFlag;
@@ -342,11 +343,26 @@ public sealed class StageRun permits FanOutStageRun {
     }
 
     UUID workId(PartitionPipeline pipeline, String record) {
-        int round = instance.round(stage);
+        String name = spec().name();
         return instance.workId(
                 pipeline,
                 number,
-                spec().name() + (round > 1 ? "~" + round : "") + "/" + item + "/" + record);
+                name
+                        + instance.renewals().suffix(name, instance.round(stage))
+                        + "/"
+                        + item
+                        + "/"
+                        + record);
+    }
+
+    /** Returns the place of this task's child among the {@link KeyRenewals} of its instance. */
+    String childPrefix() {
+        return KeyRenewals.prefix(spec().name(), instance.round(stage), item);
+    }
+
+    /** Returns the renewals for the next child of this task. */
+    public KeyRenewals childRenewals() {
+        return child == null ? KeyRenewals.NONE : child.renewals();
     }
 
     /** Returns the id of one of the {@link #results}, or null. */
@@ -363,25 +379,24 @@ public sealed class StageRun permits FanOutStageRun {
      * The latest call of a task. Part of the stored format.
      *
      * @param id see {@code CallAddress.id}
-     * @param generation the earlier children that have undone their work. The child's idempotency
-     *     keys follow from it
+     * @param renewals the work that the children of this task have undone
      * @param verdict the last answer
      * @param partition of the child's input; -1 = the call is not sent yet
      * @param offset of the child; -1 = unknown
      */
     public record ChildCall(
-            long id, int generation, CallVerdict verdict, int partition, long offset) {
+            long id, KeyRenewals renewals, CallVerdict verdict, int partition, long offset) {
         ChildCall at(int newPartition, long newOffset) {
-            return new ChildCall(id, generation, verdict, newPartition, newOffset);
+            return new ChildCall(id, renewals, verdict, newPartition, newOffset);
         }
 
         static void write(ByteWriter out, @Nullable ChildCall call) {
             out.writeFlag(call != null);
             if (call != null) {
                 out.writeSigned(call.id);
+                call.renewals.write(out);
                 PipelineLogCodec.numbers(
                         out,
-                        call.generation,
                         CallVerdict.ALL.indexOf(call.verdict),
                         call.partition + 1L,
                         call.offset + 1);
@@ -392,7 +407,7 @@ public sealed class StageRun permits FanOutStageRun {
             return in.readFlag()
                     ? new ChildCall(
                             in.readSigned(),
-                            in.readInt(),
+                            KeyRenewals.read(in),
                             CallVerdict.ALL.get(in.readInt()),
                             in.readInt() - 1,
                             in.readNumber() - 1)

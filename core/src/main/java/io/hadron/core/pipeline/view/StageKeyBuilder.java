@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline.view;
 
+import io.hadron.core.pipeline.model.KeyRenewals;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +20,10 @@ public record StageKeyBuilder(
         @Nullable UUID work,
         String stage,
         boolean lasting,
-        int round) {
+        int round,
+        KeyRenewals renewals) {
     public StageKeyBuilder inRound(int other) {
-        return new StageKeyBuilder(pipeline, id, offset, work, stage, lasting, other);
+        return new StageKeyBuilder(pipeline, id, offset, work, stage, lasting, other, renewals);
     }
 
     /**
@@ -36,7 +38,7 @@ public record StageKeyBuilder(
                 + (run > 1 ? "#" + run : "")
                 + "/"
                 + stage
-                + (round > 1 ? "~" + round : "")
+                + renewals.suffix(stage, round)
                 + (item >= 0 ? "/" + item : "");
     }
 }

@@ -5,6 +5,7 @@ import io.hadron.control.pipeline.PipelineTerm;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.pipeline.view.InstanceView;
@@ -158,7 +159,8 @@ final class ShopPartition {
                         null,
                         stage,
                         false,
-                        Math.max(1, head.getLoopRound()));
+                        Math.max(1, head.getLoopRound()),
+                        KeyRenewals.NONE);
         return LedgerSabotage.key(
                 scene.bug,
                 sent.isEmpty() ? own.text(index, head.getRun(), item) : sent,
