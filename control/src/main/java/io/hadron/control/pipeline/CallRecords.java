@@ -188,6 +188,7 @@ final class CallRecords {
         return new CallInput.Answer(
                 pipeline,
                 answer,
+                parts[2],
                 Integer.parseInt(parts[3]),
                 Long.parseLong(parts[4]),
                 ListCodec.read(in, () -> CopyItem.readBytes(in)));

@@ -170,15 +170,11 @@ final class CallReminders {
         SchemaObject.PipelineInfo child =
                 metadata.pipeline(QualifiedName.parse(view.name()).sibling(new ObjectName(callee)));
         SchemaObject.StreamInfo input = child == null ? null : metadata.stream(child.streamId());
-        long losses =
-                view.counts().lost()
-                        + losses(
-                                writer.partition.place().stream(),
-                                writer.partition.place().index());
+        long losses = ownLosses(writer, view);
         for (int partition = 0;
                 input != null && partition < input.spec().partitions();
                 partition++) {
-            losses += losses(input.id(), partition);
+            losses += losses(metadata, input.id(), partition);
         }
         // A child tells its losses only to the callers that the documents show.
         if (!view.graph().spec().callees().contains(new ObjectName(callee))) {
@@ -187,10 +183,19 @@ final class CallReminders {
         return ((child == null ? 0 : child.id().value()) << 32) + (losses << 1) + 1;
     }
 
-    private long losses(ObjectId stream, int partition) {
+    /** Returns a number that grows with each loss of this partition. */
+    static long ownLosses(PipelineWriter writer, PipelineView view) {
+        return view.counts().lost()
+                + losses(
+                        writer.metadata(),
+                        writer.partition.place().stream(),
+                        writer.partition.place().index());
+    }
+
+    private static long losses(MetadataView metadata, ObjectId stream, int partition) {
         long count = 0;
         for (ControlGroupKind kind : List.of(ControlGroupKind.SPC, ControlGroupKind.SCC)) {
-            ControlGroup group = writer.metadata().controlGroup(kind, stream, partition);
+            ControlGroup group = metadata.controlGroup(kind, stream, partition);
             count +=
                     group == null || group.losses().isEmpty()
                             ? 0

@@ -201,7 +201,12 @@ final class NoticeSender {
                         : CallVerdict.UNKNOWN;
         writer.step(
                 new CallInput.Answer(
-                        id, new NoticeBody.Answer(caller, verdict, reason), 0, -1, List.of()));
+                        id,
+                        new NoticeBody.Answer(caller, verdict, reason),
+                        call.callee(),
+                        0,
+                        -1,
+                        List.of()));
         return new CallInput.Drop(id);
     }
 

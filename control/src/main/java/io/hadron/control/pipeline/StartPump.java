@@ -68,6 +68,7 @@ final class StartPump implements InputReader.Receiver {
     private final IdBackfill backfill;
     private final NoticeSender notices;
     private final CallReminders reminders;
+    private final ChildReports reports;
 
     private List<TypePattern> triggers = List.of();
     private long revision;
@@ -94,6 +95,7 @@ final class StartPump implements InputReader.Receiver {
         this.backfill = new IdBackfill(id, writer);
         this.notices = new NoticeSender(id, writer);
         this.reminders = new CallReminders(id, writer);
+        this.reports = new ChildReports(id, writer);
         this.limits = new WaitLimits(id, writer, scout, exchange);
     }
 
@@ -199,6 +201,7 @@ final class StartPump implements InputReader.Receiver {
             return Long.MAX_VALUE;
         }
         long wakeMs = Math.min(Math.min(readOn(view), horizon.run(view)), reminders.run(view));
+        wakeMs = Math.min(wakeMs, reports.run(view));
         if (view.findsByKey()) {
             hold.observe(Math.max(view.head(), scout.reached()));
         }

@@ -11,6 +11,7 @@ import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.state.OpenLogRecord;
 import io.hadron.core.pipeline.state.PackedInstance;
 import io.hadron.core.pipeline.state.PartitionPipeline;
+import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.PipelineState;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.WorkflowTaskInputs;
@@ -48,6 +49,14 @@ record CallDecider(
                     record.decide(new CallEntry.Reminded(pipeline.id, in.offset(), in.callee()));
                 }
             }
+            case CallInput.Report in -> {
+                PipelineInstance child = pipeline.instances.require(in.offset());
+                CallAddress caller = child.caller();
+                // A rerun is an operator's wish, whatever has become of the caller.
+                if (caller != null && child.run() == 1) {
+                    record.decide(new CallEntry.Recalled(pipeline.id, caller));
+                }
+            }
             case CallInput.SeeCallee in ->
                     record.decideLazily(
                             new CallEntry.CalleeSeen(pipeline.id, in.callee(), in.mark()));
@@ -76,6 +85,13 @@ record CallDecider(
     private void answer(PartitionPipeline pipeline, CallInput.Answer input) {
         CallAddress call = input.answer().caller();
         StageRun task = pipeline.calls.caller(call.offset(), call.stage(), call.item(), call.id());
+        if (task == null
+                && input.answer().verdict() == CallVerdict.OPEN
+                && !input.answer().renewals().isUnknown()
+                && pipeline.calls.hasAbandoned(call)) {
+            record.decide(
+                    new CallEntry.Disowned(pipeline.id, call, input.callee(), input.partition()));
+        }
         CallVerdict verdict =
                 task != null && leavesWorkToUndo(task, input)
                         ? CallVerdict.DONE

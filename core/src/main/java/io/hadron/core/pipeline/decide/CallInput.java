@@ -22,12 +22,14 @@ public sealed interface CallInput extends PipelineInput.OfCalls {
     /**
      * A child has answered, or the leader answers for one that it cannot call.
      *
+     * @param callee the pipeline of the child
      * @param offset of the child; -1 = there is none
      * @param records those of all results, in order
      */
     record Answer(
             ObjectId pipeline,
             NoticeBody.Answer answer,
+            String callee,
             int partition,
             long offset,
             List<ByteBuffer> records)
@@ -43,6 +45,12 @@ public sealed interface CallInput extends PipelineInput.OfCalls {
 
     /** See {@code CallEntry.Reminded}. The instance must exist. */
     record Remind(ObjectId pipeline, long offset, String callee) implements CallInput {}
+
+    /**
+     * An open instance tells its caller that it goes on, since a cancellation may be lost. The
+     * instance must exist.
+     */
+    record Report(ObjectId pipeline, long offset) implements CallInput {}
 
     /** See {@code CallEntry.CalleeSeen}. */
     record SeeCallee(ObjectId pipeline, String callee, long mark) implements CallInput {}

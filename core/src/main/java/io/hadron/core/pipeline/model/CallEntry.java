@@ -16,6 +16,7 @@ public sealed interface CallEntry extends PipelineEntry.OfCalls {
     int RECALLED = 92;
     int REMINDED = 93;
     int CALLEE_SEEN = 94;
+    int DISOWNED = 95;
 
     ObjectId pipeline();
 
@@ -49,7 +50,10 @@ public sealed interface CallEntry extends PipelineEntry.OfCalls {
         }
     }
 
-    /** A caller that is cancelled waits for a child that is not open. */
+    /**
+     * A caller needs the state of its child: it is cancelled and the child is not open, or its
+     * cancellation may be lost.
+     */
     record Recalled(ObjectId pipeline, CallAddress caller) implements CallEntry {}
 
     /**
@@ -57,8 +61,22 @@ public sealed interface CallEntry extends PipelineEntry.OfCalls {
      */
     record Reminded(ObjectId pipeline, long offset, String callee) implements CallEntry {}
 
-    /** The open calls of a pipeline have survived all losses that the mark stands for. */
-    record CalleeSeen(ObjectId pipeline, String callee, long mark) implements CallEntry {}
+    /**
+     * The open calls of a pipeline have survived all losses that the mark stands for.
+     *
+     * @param callee {@link #CALLERS} for the calls that this pipeline has got
+     */
+    record CalleeSeen(ObjectId pipeline, String callee, long mark) implements CallEntry {
+        public static final String CALLERS = "";
+    }
+
+    /**
+     * A child goes on although nobody waits for it, and is cancelled again.
+     *
+     * @param partition of the child's input
+     */
+    record Disowned(ObjectId pipeline, CallAddress caller, String callee, int partition)
+            implements CallEntry {}
 
     static void write(ByteWriter out, CallEntry entry) {
         long id = entry.pipeline().value();
@@ -91,6 +109,12 @@ public sealed interface CallEntry extends PipelineEntry.OfCalls {
                 out.writeText(e.callee());
                 out.writeSigned(e.mark());
             }
+            case Disowned e -> {
+                PipelineLogCodec.numbers(out, DISOWNED, id);
+                e.caller().write(out);
+                out.writeText(e.callee());
+                out.writeNumber(e.partition());
+            }
         }
     }
 
@@ -111,6 +135,9 @@ public sealed interface CallEntry extends PipelineEntry.OfCalls {
                             KeyRenewals.read(in));
             case RECALLED -> new Recalled(in.readObject(), CallAddress.read(in));
             case REMINDED -> new Reminded(in.readObject(), in.readNumber(), in.readText());
+            case DISOWNED ->
+                    new Disowned(
+                            in.readObject(), CallAddress.read(in), in.readText(), in.readInt());
             default -> new CalleeSeen(in.readObject(), in.readText(), in.readSigned());
         };
     }

@@ -203,7 +203,7 @@ public final class PipelineLogCodec {
         if (type >= CopyEntry.STAGED && type <= CopyEntry.TAKEN_OVER) {
             return CopyEntry.read(in, type);
         }
-        if (type >= CallEntry.NOTICE_SENT && type <= CallEntry.CALLEE_SEEN) {
+        if (type >= CallEntry.NOTICE_SENT && type <= CallEntry.DISOWNED) {
             return CallEntry.read(in, type, item);
         }
         if (EventEntryCodec.has(type)) {

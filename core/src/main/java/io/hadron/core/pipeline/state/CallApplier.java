@@ -8,6 +8,7 @@ import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.CallEntry;
 import io.hadron.core.pipeline.model.CallVerdict;
+import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.NoticeBody;
@@ -65,6 +66,9 @@ public final class CallApplier {
     /** The state has come from another cluster, where calls or answers may have stayed behind. */
     void takenOver() {
         callees().forEach(callee -> marks.put(callee, UNSEEN));
+        if (pipeline.rules.sparesHealthyWork()) {
+            marks.put(CallEntry.CalleeSeen.CALLERS, UNSEEN);
+        }
     }
 
     /** Begins a task. One that has lost track of its last child asks for that child again. */
@@ -235,7 +239,50 @@ public final class CallApplier {
 
     void seen(CallEntry.CalleeSeen entry) {
         marks.put(entry.callee(), entry.mark());
-        marks.keySet().retainAll(callees());
+        SortedSet<String> used = callees();
+        used.add(CallEntry.CalleeSeen.CALLERS);
+        marks.keySet().retainAll(used);
+    }
+
+    /**
+     * Tells whether an instance has given up a call for good. After a restore, one that is open or
+     * unread may make the call again.
+     */
+    public boolean hasAbandoned(CallAddress call) {
+        PipelineInstance found = pipeline.instances.get(call.offset());
+        if (found == null) {
+            return pipeline.input.hasPassed(call.offset());
+        }
+        PipelineInstance instance = PackedInstance.readable(found);
+        StageRun task = pipeline.readTask(call.offset(), call.stage(), call.item());
+        if (task != null && task.child != null && task.child.id() == call.id()) {
+            return instance.phase.isEnded() && task.child.verdict() == CallVerdict.OPEN;
+        }
+        // The other ends have waited for their children. A loss has set this one back.
+        return instance.phase == InstancePhase.CANCELLED
+                || instance.phase == InstancePhase.DEAD_LETTERED
+                || instance.run > 1
+                || instance.timeline().stream()
+                        .anyMatch(note -> note.kind() == TimelineNote.Kind.REDRIVEN);
+    }
+
+    void disowned(CallEntry.Disowned entry) {
+        CallAddress caller = entry.caller();
+        var cancel =
+                new NoticeBody.Call(
+                        Request.CANCEL,
+                        entry.callee(),
+                        entry.partition(),
+                        caller.stage(),
+                        caller.item(),
+                        caller.id());
+        pipeline.notices.add(
+                new InstanceNotice(
+                        caller.offset(),
+                        new UUID(caller.id(), caller.offset()),
+                        1,
+                        cancel,
+                        List.of()));
     }
 
     void answered(CallEntry.Answered entry) {

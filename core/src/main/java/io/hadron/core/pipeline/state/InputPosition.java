@@ -57,6 +57,12 @@ public final class InputPosition {
         return receivedTo;
     }
 
+    /** Tells whether the record at an offset can start no instance any more. */
+    boolean hasPassed(long offset) {
+        SortedMap<Long, Long> earlier = undecided.headMap(offset + 1);
+        return offset < head && (earlier.isEmpty() || earlier.lastEntry().getValue() <= offset);
+    }
+
     boolean isDuplicate(long offset) {
         Map.Entry<Long, Long> range = duplicates.floorEntry(offset);
         return range != null && offset < range.getValue();

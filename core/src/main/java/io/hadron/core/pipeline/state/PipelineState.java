@@ -271,6 +271,7 @@ public final class PipelineState {
             case CallEntry.Answered e -> change(pipeline.id, e.atMs(), p -> p.calls.answered(e));
             case CallEntry.Reminded e -> pipeline.calls.reminded(e);
             case CallEntry.CalleeSeen e -> pipeline.calls.seen(e);
+            case CallEntry.Disowned e -> pipeline.calls.disowned(e);
             case CallEntry.Recalled e -> {
                 if (!pipeline.ends.answerAgain(e.caller(), true)) {
                     pipeline.ends.refuse(
