@@ -298,7 +298,9 @@ public final class Timeline {
     private String waiting(InstanceInfo.Stage stage) {
         InstanceOverview.Call call = overview.calls().get(stage.name());
         if (call != null) {
-            return "waits for " + call.pipeline();
+            return "waits for "
+                    + call.pipeline()
+                    + (stage.detail().isEmpty() ? "" : ": " + stage.detail());
         }
         String what =
                 stage.awaits().isEmpty()

@@ -5,6 +5,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartLimit;
 import io.hadron.core.pipeline.model.CallAddress;
+import io.hadron.core.pipeline.model.CallVerdict;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.state.CallApplier;
 import io.hadron.core.pipeline.state.StageRun;
@@ -15,6 +16,7 @@ import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.wire.InstanceLink;
 import io.hadron.proto.wire.InstanceRow;
 import io.hadron.proto.wire.InstanceStage;
+import java.util.List;
 import java.util.Objects;
 
 /** Tells an operator of the caller and the children of an instance, and of what holds it back. */
@@ -45,6 +47,9 @@ record InstanceLinks(PipelineView view, InstanceView instance) {
                         stage.setDetail(whyParked(task));
                     }
                 }
+                if (stage.getDetail().isEmpty()) {
+                    stage.setDetail(parkedChildren(call, instance.calls(i)));
+                }
             }
             StartLimit limit = view.limitThatHolds(spec.name());
             if (limit != null
@@ -53,6 +58,27 @@ record InstanceLinks(PipelineView view, InstanceView instance) {
                 stage.setDetail("held back by its limit of " + limit.text());
             }
         }
+    }
+
+    /** Names the first child that needs an operator. Returns an empty text if there is none. */
+    private String parkedChildren(CallSpec call, List<StageRun> tasks) {
+        List<ChildCall> parked =
+                tasks.stream()
+                        .filter(StageRun::isCalling)
+                        .map(task -> Objects.requireNonNull(task.child()))
+                        .filter(child -> child.verdict().needsOperator())
+                        .toList();
+        if (parked.isEmpty()) {
+            return "";
+        }
+        ChildCall first = parked.getFirst();
+        return "its child "
+                + name(call.pipeline().value())
+                + (first.offset() < 0 ? "" : " " + first.partition() + "/" + first.offset())
+                + (first.verdict() == CallVerdict.PARKED
+                        ? " is parked"
+                        : " waits for a parked child")
+                + (parked.size() > 1 ? "; " + parked.size() + " children need an operator" : "");
     }
 
     private String whyParked(StageRun task) {

@@ -74,9 +74,11 @@ function atTimeLimit({ instance, pipeline, spec }, stage) {
 }
 
 /** @param {InstanceStage} stage one that calls a pipeline, and has not ended */
-function openCall({ name, calls, items, children: [child] = [] }) {
+function openCall({ name, calls, items, detail, children: [child] = [] }) {
   const whom = items === null && child ? html`its child <${InstanceLink} link=${child} />` : `its children in ${calls}`;
-  return html`<div>The stage ${name} waits for ${whom}.</div>`;
+  return html`
+    <div>The stage ${name} waits for ${whom}.</div>
+    ${detail && html`<div><b><${Text} value="${detail.charAt(0).toUpperCase()}${detail.slice(1)}." /></b></div>`}`;
 }
 
 /** @param {InstanceHistory} instance */

@@ -293,4 +293,32 @@ class VirtualLoopsTest extends LocalTest {
         assertThat(Duration.between(starts.getFirst(), starts.getLast()))
                 .isBetween(Duration.ofSeconds(14), Duration.ofSeconds(15));
     }
+
+    @Test
+    void aCallerShowsAParkedChildOrGrandchildUntilItIsRetried() {
+        hadron.applyYaml(
+                "{kind: Pipeline, metadata: {name: g}, spec: {input: letters, stages: [{name: x}, {name: w, after: [x], await: {timeout: 9d}}]}}");
+        child("out", "", "{name: m, call: g}");
+        stages("", "{name: a, call: c}");
+        hadron.stage("g", "x")
+                .handle(task -> {
+                    tasks.add(task);
+                    return tasks.size() == 1
+                            ? StageOutcome.reject("declined")
+                            : StageOutcome.done();
+                });
+        String id = send("go", "k");
+        String child = childOf(id);
+        String grandchild = tasks.getFirst().instance();
+
+        assertThat(admin.instance("c", child).stages().getFirst().detail())
+                .isEqualTo("its child default/g " + grandchild + " is parked");
+        assertThat(admin.instance("p", id).stages().getFirst().detail())
+                .isEqualTo("its child default/c " + child + " waits for a parked child");
+
+        admin.retry("g", grandchild);
+
+        assertThat(state(id)).isEqualTo("WAITING");
+        assertThat(admin.instance("p", id).stages().getFirst().detail()).isEmpty();
+    }
 }

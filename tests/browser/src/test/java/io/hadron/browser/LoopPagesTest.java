@@ -143,6 +143,9 @@ class LoopPagesTest extends ActionPageTest {
         assertThat(history()).containsText("Called by calling/fulfil 0/0");
         history().getByRole(AriaRole.LINK).click();
         assertThat(rowsOf("Children")).hasCount(1);
+
+        work("delivery", "print", _ -> StageOutcome.reject("no paper"));
+        assertSoon(verdict(), "Its child calling/delivery 0/0 is parked.");
     }
 
     @Test

@@ -86,7 +86,7 @@ record CallDecider(
         CallAddress call = input.answer().caller();
         StageRun task = pipeline.calls.caller(call.offset(), call.stage(), call.item(), call.id());
         if (task == null
-                && input.answer().verdict() == CallVerdict.OPEN
+                && input.answer().verdict().isOpen()
                 && !input.answer().renewals().isUnknown()
                 && pipeline.calls.hasAbandoned(call)) {
             record.decide(

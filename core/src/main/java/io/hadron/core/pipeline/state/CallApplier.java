@@ -256,7 +256,7 @@ public final class CallApplier {
         PipelineInstance instance = PackedInstance.readable(found);
         StageRun task = pipeline.readTask(call.offset(), call.stage(), call.item());
         if (task != null && task.child != null && task.child.id() == call.id()) {
-            return instance.phase.isEnded() && task.child.verdict() == CallVerdict.OPEN;
+            return instance.phase.isEnded() && task.child.verdict().isOpen();
         }
         // The other ends have waited for their children. A loss has set this one back.
         return instance.phase == InstancePhase.CANCELLED
@@ -308,7 +308,8 @@ public final class CallApplier {
                         entry.verdict(),
                         entry.offset() < 0 ? call.partition() : entry.partition(),
                         entry.offset());
-        if (entry.verdict() == CallVerdict.OPEN) {
+        if (entry.verdict().isOpen()) {
+            pipeline.ends.reportParking(instance);
             return;
         }
         StageRun stage = instance.runs[task.stage];

@@ -41,6 +41,29 @@ record EndReporter(PartitionPipeline pipeline) {
         }
     }
 
+    /** Tells the caller of an open instance if an operator is needed, or is not needed any more. */
+    void reportParking(PipelineInstance instance) {
+        InstanceContext context = instance.context();
+        if (context != null
+                && context.caller != null
+                && !instance.phase.isEnded()
+                && context.told != openState(instance)) {
+            context.told = openState(instance);
+            answer(instance, context.caller);
+        }
+    }
+
+    private static CallVerdict openState(PipelineInstance instance) {
+        if (instance.isParked(OptionalInt.empty())) {
+            return CallVerdict.PARKED;
+        }
+        return instance.openCalls().stream()
+                        .anyMatch(
+                                task -> task.child != null && task.child.verdict().needsOperator())
+                ? CallVerdict.PARKED_BELOW
+                : CallVerdict.OPEN;
+    }
+
     private static String state(InstancePhase phase) {
         return phase == InstancePhase.DEAD_LETTERED
                 ? "deadLettered"
@@ -110,7 +133,7 @@ record EndReporter(PartitionPipeline pipeline) {
             answer =
                     new NoticeBody.Answer(
                             caller,
-                            CallVerdict.OPEN,
+                            openState(child),
                             "",
                             List.of(),
                             child.run > 1 ? KeyRenewals.UNKNOWN : KeyRenewals.NONE);
@@ -147,7 +170,7 @@ record EndReporter(PartitionPipeline pipeline) {
         return !task.state.isEnded()
                 && (task.isUncertain()
                         || (task.child != null
-                                && task.child.verdict() == CallVerdict.OPEN
+                                && task.child.verdict().isOpen()
                                 && task.child.partition() >= 0));
     }
 

@@ -3,6 +3,8 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.pipeline.model.CallAddress;
+import io.hadron.core.pipeline.model.CallVerdict;
+import io.hadron.core.pipeline.model.EntryEnums;
 import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
@@ -22,6 +24,9 @@ final class InstanceContext {
 
     final List<LoopRounds> loops = new ArrayList<>(0);
     @Nullable CallAddress caller;
+
+    /** The state of this open instance that its caller was last told. */
+    CallVerdict told = CallVerdict.OPEN;
 
     /** See {@code StartContext.tenant}. */
     long tenant;
@@ -63,6 +68,7 @@ final class InstanceContext {
             caller.write(out);
             renewals.write(out);
             pastRenewals.write(out);
+            out.writeNumber(CallVerdict.ALL.indexOf(told));
         }
         ListCodec.write(
                 out,
@@ -83,6 +89,7 @@ final class InstanceContext {
             context.caller = CallAddress.read(in);
             context.renewals = KeyRenewals.read(in);
             context.pastRenewals = KeyRenewals.read(in);
+            context.told = EntryEnums.read(in, CallVerdict.ALL);
         }
         ListCodec.each(
                 in,

@@ -146,6 +146,7 @@ final class InstanceStartApplier {
                 pipeline.park(run, instance.startedMs, reason);
             }
         }
+        pipeline.ends.reportParking(instance);
     }
 
     void woken(PartitionPipeline pipeline, Woken entry) {

@@ -241,6 +241,7 @@ public final class PartitionPipeline {
         } else if (!instance.phase.isEnded()) {
             new InstanceSleep(this, instance).interrupt();
             instances.admit(instance);
+            ends.reportParking(instance);
         }
     }
 
@@ -260,6 +261,7 @@ public final class PartitionPipeline {
         if (instance.phase == InstancePhase.RUNNING && instance.maySleep()) {
             new InstanceSleep(this, instance).beginIfPostponed(atMs);
         }
+        ends.reportParking(instance);
     }
 
     private void advancePlain(PipelineInstance instance, long atMs) {
