@@ -27,7 +27,8 @@ public final class StoredTexts {
     public enum StepCause {
         EVENT_NOT_KEPT,
         AWAITED_EVENT_NOT_KEPT,
-        WAIT_WITHOUT_KEY
+        WAIT_WITHOUT_KEY,
+        LOOP_AT_MAX
     }
 
     /**
@@ -48,6 +49,9 @@ public final class StoredTexts {
         }
         if (text.endsWith("the awaited event is larger than 1 MiB")) {
             return StepCause.AWAITED_EVENT_NOT_KEPT;
+        }
+        if (text.startsWith("the loop has reached its max of ")) {
+            return StepCause.LOOP_AT_MAX;
         }
         return text.endsWith("no event can end this wait") ? StepCause.WAIT_WITHOUT_KEY : null;
     }

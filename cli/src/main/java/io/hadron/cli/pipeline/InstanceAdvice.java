@@ -112,6 +112,19 @@ record InstanceAdvice(
             lines.add(
                     "That event came before feature level 13, and was not kept. At that level (hadron cluster upgrade), send it again, then retry.");
         }
+        for (InstanceInfo.Step step : info().timeline()) {
+            if (StoredTexts.causeOf(step) == StepCause.LOOP_AT_MAX
+                    && Stages.parked(info()).contains(step.stage())) {
+                lines.add(
+                        "To end the loop and go on: "
+                                + command("resolve")
+                                + " "
+                                + step.stage()
+                                + " --outputs JSON");
+                lines.add(
+                        "  Optional outputs that JSON leaves out keep the values of the last round.");
+            }
+        }
         List<String> uncertain = Stages.uncertain(details);
         uncertain.forEach(stage -> addForUnknown(lines, stage));
         if (!uncertain.isEmpty()) {

@@ -43,7 +43,9 @@ record InstanceLinks(PipelineView view, InstanceView instance) {
                 stage.setCalls(name(call.pipeline().value()));
                 for (StageRun task : instance.calls(i)) {
                     stage.addChildren(child(call, task));
-                    if (task.state() == StageRun.State.PARKED && stage.getDetail().isEmpty()) {
+                    if (task.state() == StageRun.State.PARKED
+                            && !task.hasResult()
+                            && stage.getDetail().isEmpty()) {
                         stage.setDetail(whyParked(task));
                     }
                 }

@@ -75,7 +75,7 @@ class VirtualLoopsTest extends LocalTest {
         admin.retry("p", id);
         assertThat(state(id)).isEqualTo("PARKED");
         assertThat(tasks).map(StageTask::round).containsExactly(1, 2, 3, 4);
-        assertThat(admin.overview("p", id).rounds()).containsEntry("a", 5);
+        assertThat(admin.overview("p", id).rounds()).containsEntry("a", 4);
     }
 
     @Test

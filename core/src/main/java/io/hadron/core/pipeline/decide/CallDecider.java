@@ -149,6 +149,7 @@ record CallDecider(
     /** An operator may have run a failed child again, or brought it to its end. */
     private static boolean concernsParked(StageRun task, NoticeBody.Answer answer) {
         return task.state() == StageRun.State.PARKED
+                && !task.hasResult()
                 && (answer.verdict() == CallVerdict.DONE
                         || (answer.renewals().isUnknown() && !task.childRenewals().isUnknown()));
     }

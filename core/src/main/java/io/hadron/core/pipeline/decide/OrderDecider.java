@@ -110,7 +110,7 @@ record OrderDecider(
                         .filter(task ->
                                 task.state() == StageRun.State.PARKED
                                         && stage.orElse(task.stage()) == task.stage())
-                        .allMatch(task -> task.childRenewals().isUnknown())) {
+                        .allMatch(task -> !task.hasResult() && task.childRenewals().isUnknown())) {
             return new Unfit(CallApplier.NO_SAFE_KEYS);
         }
         if (order.takesEnded()) {
@@ -134,6 +134,7 @@ record OrderDecider(
         BitSet anew = OrderApplier.anew(instance, order, stage);
         for (StageRun task : order.isRerun() ? List.<StageRun>of() : instance.tasks()) {
             if (anew.get(task.stage())
+                    && !task.hasResult()
                     && (task.needsOutcome() || !task.childRenewals().isEmpty())
                     && !change.keepsPlace(task.stage())) {
                 return new Unfit(

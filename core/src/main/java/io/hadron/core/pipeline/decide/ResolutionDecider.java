@@ -6,6 +6,7 @@ import io.hadron.core.pipeline.model.PipelineEntry.Ref;
 import io.hadron.core.pipeline.model.StageRunFlag;
 import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.state.OpenLogRecord;
+import io.hadron.core.pipeline.state.PackedInstance;
 import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.PipelineState;
@@ -32,12 +33,19 @@ record ResolutionDecider(PipelineState state, OpenLogRecord record, MachineClock
         }
         StageRun run = pipeline.readTask(input.offset(), input.stage(), input.item());
         boolean rejects = input.result() instanceof DefiniteTaskResult.Rejected;
+        boolean endsLoop =
+                run != null && run.is(StageRunFlag.AT_MAX) && endsLoop(run, input.result());
         if (run != null
+                && !endsLoop
                 && run.is(StageRunFlag.RESOLVED)
                 && run.is(StageRunFlag.REJECTED) == rejects) {
             return PipelineStep.of(new PipelineOutcome.Applied(rejects));
         }
-        String misfit = misfit(instance, stage, input.item(), run);
+        StageRun atMax = PackedInstance.readable(instance).atMax(stage);
+        String misfit =
+                atMax != null && !endsLoop
+                        ? misfitAtMax(atMax, stage)
+                        : misfit(instance, stage, input.item(), run);
         if (misfit != null) {
             return PipelineStep.of(
                     new PipelineOutcome.Unfit("the stage " + input.stage() + " " + misfit));
@@ -66,6 +74,24 @@ record ResolutionDecider(PipelineState state, OpenLogRecord record, MachineClock
                 .map(piece ->
                         new PipelineEntry.Out(Objects.requireNonNull(piece.target()), piece.size()))
                 .toList();
+    }
+
+    private static boolean endsLoop(StageRun last, DefiniteTaskResult result) {
+        return result instanceof DefiniteTaskResult.Done done
+                && (done.absent() & (1 << last.spec().outputIndex(again(last)))) != 0;
+    }
+
+    private static String again(StageRun last) {
+        return Objects.requireNonNull(last.spec().repeat()).with();
+    }
+
+    private static String misfitAtMax(StageRun last, int stage) {
+        return (last.stage() == stage ? "has its result" : "has ended")
+                + ", and its loop has reached its max. To end the loop, resolve "
+                + last.spec().name()
+                + " as done, without the output "
+                + again(last)
+                + ". A retry allows more rounds";
     }
 
     private static @Nullable String misfit(

@@ -79,6 +79,7 @@ record ResumeDecider(
                 && run.number() == input.run()
                 && !run.instance.phase().isEnded()
                 && !run.state().isEnded()
+                && !run.hasResult()
                 && !run.is(StageRunFlag.HAD_EFFECT)
                 && !run.is(StageRunFlag.REJECTED)) {
             record.decide(
@@ -93,7 +94,7 @@ record ResumeDecider(
         ConnectedWorker worker = input.worker();
         if (run == null
                 || run.number() != input.run()
-                || (run.state() != State.DONE && run.sinceMs() != input.round())
+                || (!run.hasResult() && run.sinceMs() != input.round())
                 || run.is(StageRunFlag.RESOLVED)
                 || input.attempt() < 1) {
             return PipelineStep.STALE;
@@ -104,8 +105,8 @@ record ResumeDecider(
         if (run.attempts() != input.attempt()) {
             return PipelineStep.STALE;
         }
-        if (run.state() == State.DONE || run.is(StageRunFlag.REJECTED)) {
-            return PipelineStep.of(new PipelineOutcome.Applied(run.state() != State.DONE));
+        if (run.hasResult() || run.is(StageRunFlag.REJECTED)) {
+            return PipelineStep.of(new PipelineOutcome.Applied(!run.hasResult()));
         }
         if (run.state() == State.TAKEN) {
             return move(input, Objects.requireNonNull(TaskOffer.of(run)));

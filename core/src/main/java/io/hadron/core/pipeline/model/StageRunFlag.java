@@ -24,7 +24,9 @@ public enum StageRunFlag {
     /** A handler has returned, but its result was unusable or came too late. */
     HAD_EFFECT(1024),
     /** All failed attempts were postponements beyond their bound. */
-    HARMLESS(2048);
+    HARMLESS(2048),
+    /** The run has its result, and is parked because that asks for a round beyond {@code max}. */
+    AT_MAX(4096);
 
     public final int bit;
 

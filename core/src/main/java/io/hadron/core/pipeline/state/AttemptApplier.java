@@ -16,6 +16,8 @@ import io.hadron.core.pipeline.model.PipelineEntry.Ref;
 import io.hadron.core.pipeline.model.PipelineEntry.Taken;
 import io.hadron.core.pipeline.model.StageRunFlag;
 import io.hadron.core.pipeline.model.TimelineNote;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 
@@ -73,22 +75,38 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
     void produce(PartitionPipeline pipeline, StageRun run, PipelineEntry.Produced entry) {
         Invariant.check(
                 run.instance.flow != null, "instance %d is no workflow", run.instance.offset);
-        StageRun.Result[] results = new StageRun.Result[entry.pieces().size()];
+        List<StageRun.Result> kept =
+                run.is(StageRunFlag.AT_MAX) ? keptAtMax(run, entry.absent()) : List.of();
+        StageRun.Result[] results =
+                kept.toArray(new StageRun.Result[kept.size() + entry.pieces().size()]);
         int position = 0;
-        for (int i = 0; i < results.length; i++) {
-            Piece piece = entry.pieces().get(i);
+        for (int i = kept.size(); i < results.length; i++) {
+            Piece piece = entry.pieces().get(i - kept.size());
             position = i > 0 && results[i - 1].output == piece.output() ? position + 1 : 0;
             results[i] = result(pipeline, run, entry.ref(), i, piece, position);
         }
         run.results = results.length == 0 ? null : results;
-        run.absent = (char) entry.absent();
+        run.absent = (char) (entry.absent() & (run.is(StageRunFlag.AT_MAX) ? run.absent : -1));
         done(pipeline, run, entry.atMs(), entry.tookMs());
+    }
+
+    /** An operator who ends a loop replaces only the outputs that the resolution names. */
+    private List<StageRun.Result> keptAtMax(StageRun run, int absent) {
+        List<StageRun.Result> kept = new ArrayList<>();
+        for (StageRun.Result result : run.results()) {
+            if ((absent & (1 << result.output)) != 0) {
+                kept.add(result);
+            } else if (result.kept != null) {
+                payloads.release(result.kept);
+            }
+        }
+        return kept;
     }
 
     private static void done(PartitionPipeline pipeline, StageRun run, long atMs, long tookMs) {
         StageQueue queue = pipeline.queue(run);
         queue.remove(run);
-        queue.done++;
+        queue.done += run.is(StageRunFlag.AT_MAX) ? 0 : 1;
         run.state = StageRun.State.DONE;
         if (run.item < 0) {
             pipeline.instances.note(

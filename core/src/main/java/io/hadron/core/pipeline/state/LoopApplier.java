@@ -2,6 +2,7 @@ package io.hadron.core.pipeline.state;
 
 import io.hadron.core.model.RepeatSpec;
 import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.StageRunFlag;
 import io.hadron.core.pipeline.model.StrayEventReport;
 import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.model.WorkflowGraph;
@@ -10,6 +11,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** Begins the next round of a loop in an unpacked instance. Part of the stored format. */
 record LoopApplier(PartitionPipeline pipeline, PipelineInstance instance, long atMs) {
@@ -18,22 +21,73 @@ record LoopApplier(PartitionPipeline pipeline, PipelineInstance instance, long a
      * began.
      */
     void roundEnded(StageRun last) {
-        String name = last.spec().name();
-        List<StageRun.Result> again =
-                last.records(last.spec().outputIndex(repeat(last.stage).with()));
-        if (again.isEmpty()) {
+        if (again(last) == null) {
             return;
         }
-        LoopRounds loop = carry(last.stage, Objects.requireNonNull(again.getFirst().kept));
+        if (last.is(StageRunFlag.AT_MAX)) {
+            endAtMax(last);
+            return;
+        }
+        boolean cancelling = instance.requireFlow().cancelling;
+        int max = nextMax(last);
+        LoopRounds before = instance.loop(last.stage);
+        if (!cancelling
+                && !isCompensated(last.stage)
+                && (before == null ? 1 : before.round - before.excused) >= max) {
+            // The round stays, since later stages need its outputs if an operator ends the loop
+            // here.
+            last.set(StageRunFlag.AT_MAX, true);
+            pipeline.park(
+                    last,
+                    atMs,
+                    ("the loop has reached its max of "
+                                    + max
+                                    + " rounds; a retry allows as many again, and resolving this stage ends the loop")
+                            .intern());
+            return;
+        }
+        LoopRounds loop = nextRound(last);
+        if (!cancelling) {
+            followLatest(loop);
+            if (isCompensated(loop.stage)) {
+                stop(loop);
+            }
+        }
+    }
+
+    private @Nullable PayloadRef again(StageRun last) {
+        List<StageRun.Result> again =
+                last.records(last.spec().outputIndex(repeat(last.stage).with()));
+        return again.isEmpty() ? null : Objects.requireNonNull(again.getFirst().kept);
+    }
+
+    /** A compensation gets the last state of the loop, as after any other end. */
+    private void endAtMax(StageRun last) {
+        last.set(StageRunFlag.AT_MAX, false);
+        last.absent |= (char) (1 << last.spec().outputIndex(repeat(last.stage).with()));
+        LoopRounds _ = carry(last.stage, Objects.requireNonNull(again(last)));
+    }
+
+    private LoopRounds nextRound(StageRun last) {
+        LoopRounds loop = carry(last.stage, Objects.requireNonNull(again(last)));
         loop.lastAttempt = last.attempts;
         dropRound(last.stage);
         loop.round++;
         instance.note(
                 new TimelineNote(atMs, TimelineNote.Kind.ROUND, last.stage, loop.round, 0, ""));
-        if (!instance.requireFlow().cancelling) {
-            followLatest(name, loop);
-            holdIfDue(loop);
+        return loop;
+    }
+
+    /**
+     * Finishes the round of a loop that is parked at {@code max}, and allows as many rounds again.
+     */
+    LoopRounds release(StageRun last) {
+        LoopRounds loop = nextRound(last);
+        loop.excused = loop.round - 1;
+        if (!instance.isParked(OptionalInt.empty())) {
+            pipeline.instances.parked.remove(instance);
         }
+        return loop;
     }
 
     private RepeatSpec repeat(int stage) {
@@ -113,15 +167,35 @@ record LoopApplier(PartitionPipeline pipeline, PipelineInstance instance, long a
      * The newest revision decides, so that an edit can move instances that were started without
      * {@code latest}.
      */
-    private void followLatest(String stage, LoopRounds loop) {
-        RevisionGraph newest = pipeline.graph();
-        int position = newest.spec().stageIndex(stage);
-        RepeatSpec wish = position < 0 ? null : newest.stage(position).repeat();
-        if (newest.equals(instance.graph)
-                || !Objects.requireNonNullElse(wish, repeat(loop.stage)).latest()) {
+    private boolean wantsLatest(int last) {
+        return !pipeline.graph().equals(instance.graph)
+                && Objects.requireNonNullElse(newestRepeat(last), repeat(last)).latest();
+    }
+
+    private @Nullable RepeatSpec newestRepeat(int last) {
+        int position = pipeline.graph().spec().stageIndex(instance.graph.stage(last).name());
+        return position < 0 ? null : pipeline.graph().stage(position).repeat();
+    }
+
+    /** Returns the {@code max} of the revision in which the next round would run. */
+    private int nextMax(StageRun last) {
+        RevisionChange change = new RevisionChange(instance, instance.graph, pipeline.graph());
+        boolean moves =
+                wantsLatest(last.stage)
+                        && change.keepsLoop(last.stage)
+                        && change.misfit(
+                                        RepeatSpec.body(instance.graph.spec(), last.stage),
+                                        new BitSet())
+                                == null;
+        return (moves ? Objects.requireNonNull(newestRepeat(last.stage)) : repeat(last.stage))
+                .max();
+    }
+
+    void followLatest(LoopRounds loop) {
+        if (!wantsLatest(loop.stage)) {
             return;
         }
-        RevisionChange change = new RevisionChange(instance, instance.graph, newest);
+        RevisionChange change = new RevisionChange(instance, instance.graph, pipeline.graph());
         String misfit = change.misfit(new BitSet(), new BitSet());
         if (misfit == null) {
             change.apply(pipeline, atMs, "repeat.latest");
@@ -141,37 +215,21 @@ record LoopApplier(PartitionPipeline pipeline, PipelineInstance instance, long a
         }
     }
 
-    /**
-     * No round follows a compensation of the loop, and none beyond {@code max} without an operator.
-     */
-    private void holdIfDue(LoopRounds loop) {
-        RepeatSpec repeat = repeat(loop.stage);
+    private boolean isCompensated(int last) {
         WorkflowGraph graph = instance.graph.flow;
-        boolean compensated =
-                graph.recovering.stream()
-                        .anyMatch(stage ->
-                                instance.runs[stage] != null
-                                        && graph.node(stage).named().stream()
-                                                .anyMatch(named ->
-                                                        graph.loopOf(named) == loop.stage));
-        if (!compensated && loop.round - loop.excused <= repeat.max()) {
-            return;
-        }
-        int first = instance.graph.spec().stageIndex(repeat.from());
+        return graph.recovering.stream()
+                .anyMatch(stage ->
+                        instance.runs[stage] != null
+                                && graph.node(stage).named().stream()
+                                        .anyMatch(named -> graph.loopOf(named) == last));
+    }
+
+    /** No round follows a compensation of the loop. */
+    void stop(LoopRounds loop) {
+        int first = instance.graph.spec().stageIndex(repeat(loop.stage).from());
         StageRun run = new StageRun(instance, first, atMs);
+        run.state = StageRun.State.STOPPED;
         instance.runs[first] = run;
-        if (compensated) {
-            run.state = StageRun.State.STOPPED;
-        } else {
-            loop.excused = loop.round - 1;
-            pipeline.park(
-                    run,
-                    atMs,
-                    ("the loop has reached its max of "
-                                    + repeat.max()
-                                    + " rounds; a retry allows as many again")
-                            .intern());
-        }
     }
 
     /** Lets loops begin with their first round again, for a rerun. */

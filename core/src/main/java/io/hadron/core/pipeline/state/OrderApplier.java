@@ -1,12 +1,15 @@
 package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.RepeatSpec;
 import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineEntry.Ordered;
 import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.model.StageRunFlag;
 import io.hadron.core.pipeline.model.TimelineNote;
+import io.hadron.core.pipeline.state.InstanceContext.LoopRounds;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -58,11 +61,15 @@ public final class OrderApplier {
                         entry.order().isLatest() ? pipeline.graph() : instance.graph);
         List<StageRun> remembered = new ArrayList<>();
         BitSet anew = anew(instance, entry.order(), entry.stage());
+        LoopApplier loops = new LoopApplier(pipeline, instance, entry.atMs());
+        List<LoopRounds> released = new ArrayList<>();
         for (StageRun run : instance.runs) {
             if (run != null
                     && run.has(StageRun.State.PARKED)
                     && entry.stage().orElse(run.stage) == run.stage) {
-                if (anew.get(run.stage)) {
+                if (run.is(StageRunFlag.AT_MAX)) {
+                    released.add(loops.release(run));
+                } else if (anew.get(run.stage)) {
                     pipeline.forget(run);
                     if (run.tasks().stream()
                                     .anyMatch(
@@ -80,6 +87,7 @@ public final class OrderApplier {
         }
         revise();
         remembered.forEach(run -> remember(run, change.position(run.stage)));
+        released.forEach(loops::followLatest);
         if (instance.hops >= PipelineLimits.HOPS) {
             instance.hops = 0; // the operator allows a further chain
         }
@@ -110,6 +118,11 @@ public final class OrderApplier {
         for (StageRun run : instance.runs) {
             if (run != null && stage.orElse(run.stage) == run.stage) {
                 anew.set(run.stage, order.isRerun() || isAllParked(run));
+            }
+            if (run != null
+                    && stage.orElse(run.stage) == run.stage
+                    && run.is(StageRunFlag.AT_MAX)) {
+                anew.or(RepeatSpec.body(instance.graph.spec(), run.stage));
             }
         }
         return anew;

@@ -286,6 +286,11 @@ public final class PartitionPipeline {
     void end(PipelineInstance instance, InstancePhase phase, Count count, long atMs) {
         Invariant.check(!instance.phase.isEnded(), "instance %d ends twice", instance.offset);
         instance.openCalls().forEach(task -> calls.cancel(task, false));
+        for (StageRun run : instance.runs) {
+            if (run != null && run.is(StageRunFlag.AT_MAX)) {
+                var _ = new LoopApplier(this, instance, atMs).release(run);
+            }
+        }
         waits.reportQueued(instance, atMs);
         for (StageRun run : instance.runs) {
             // A redrive and a caller must still know that a stage may have had its effect.
@@ -359,7 +364,7 @@ public final class PartitionPipeline {
         if (output.run() == PendingOutput.NOTICE) {
             calls.placed(run, output, offset);
         } else if (run != null
-                && run.state == StageRun.State.DONE
+                && run.hasResult()
                 && run.number == output.run()
                 && isOfThisRound(run, output)) {
             run.results()[output.index()].offset = offset;
@@ -367,7 +372,7 @@ public final class PartitionPipeline {
     }
 
     private boolean isOfThisRound(StageRun run, PendingOutput output) {
-        return run.instance.round(run.stage) == 1
+        return run.instance.graph.flow.loopOf(run.stage) < 0
                 || (output.index() < run.results().length
                         && Objects.equals(output.work(), run.outputId(this, output.index())));
     }

@@ -204,6 +204,15 @@ public final class PipelineInstance {
         return loop == null ? 1 : loop.round;
     }
 
+    /**
+     * Returns the repeating stage of a stage's loop if it is parked at {@code max}, or else null.
+     */
+    public @Nullable StageRun atMax(int stage) {
+        int last = graph.flow.loopOf(stage);
+        StageRun run = last < 0 ? null : runs[last];
+        return run != null && run.is(StageRunFlag.AT_MAX) ? run : null;
+    }
+
     /** Tells whether this attempt of a stage has started its present round. */
     public boolean wasRepeatedBy(int stage, int attempt) {
         LoopRounds loop = loop(stage);

@@ -4,7 +4,6 @@ import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.RepeatSpec;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.TimelineNote;
-import io.hadron.core.pipeline.state.InstanceContext.LoopRounds;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -18,13 +17,15 @@ public record RevisionChange(PipelineInstance instance, RevisionGraph from, Revi
      * begin anew; or null.
      */
     public @Nullable String misfit(BitSet anew, BitSet restartedLoops) {
-        for (LoopRounds loop :
-                instance.flow == null ? List.<LoopRounds>of() : instance.flow.loops()) {
-            if (!restartedLoops.get(loop.stage) && !keepsLoop(loop.stage)) {
+        for (int last : from.flow.order) {
+            if (from.flow.loopOf(last) == last
+                    && (instance.loop(last) != null || instance.atMax(last) != null)
+                    && !restartedLoops.get(last)
+                    && !keepsLoop(last)) {
                 return "revision "
                         + to.revision()
                         + " ends the loop of "
-                        + from.stage(loop.stage).name()
+                        + from.stage(last).name()
                         + ", changes its 'with', or moves a stage out of it";
             }
         }
@@ -53,7 +54,7 @@ public record RevisionChange(PipelineInstance instance, RevisionGraph from, Revi
     }
 
     /** A stage that left its loop would get the idempotency key of the first round again. */
-    private boolean keepsLoop(int last) {
+    boolean keepsLoop(int last) {
         RepeatSpec now = position(last) < 0 ? null : to.stage(position(last)).repeat();
         return now != null
                 && now.with().equals(Objects.requireNonNull(from.stage(last).repeat()).with())

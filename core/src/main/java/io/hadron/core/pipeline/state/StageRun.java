@@ -237,10 +237,15 @@ public sealed class StageRun permits FanOutStageRun {
         marks = (char) (on ? marks | mark.bit : marks & ~mark.bit);
     }
 
+    /** Tells whether a handler or an operator has completed the run. */
+    public boolean hasResult() {
+        return state == State.DONE || is(StageRunFlag.AT_MAX);
+    }
+
     /** Tells whether the run may have had its effect, although it has no result. */
     public boolean isUncertain() {
         return instance.graph.rules.tracksUnknownOutcomes()
-                && state != State.DONE
+                && !hasResult()
                 && !is(StageRunFlag.REJECTED)
                 && (attempts > 0 || is(StageRunFlag.TRIED) || mayBeAtWorker());
     }

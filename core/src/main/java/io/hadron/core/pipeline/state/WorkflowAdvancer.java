@@ -78,6 +78,9 @@ record WorkflowAdvancer(PartitionPipeline pipeline, PipelineInstance instance, l
         for (int stage : graph().order) {
             List<Integer> named = graph().node(stage).named();
             if (!named.isEmpty() && states.canBegin(stage)) {
+                if (stopLoopAtMax(stage)) {
+                    return true;
+                }
                 // The stop is stored, so that no later retry does what is compensated here.
                 for (int other : named) {
                     if (instance.runs[other] == null && states.of(other) != State.SKIPPED) {
@@ -91,6 +94,19 @@ record WorkflowAdvancer(PartitionPipeline pipeline, PipelineInstance instance, l
                     }
                 }
                 begin(stage);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The round of such a loop is finished, so a compensation must not get its outputs. */
+    private boolean stopLoopAtMax(int handler) {
+        for (int earlier : instance.graph.predecessors(handler)) {
+            StageRun last = instance.atMax(earlier);
+            if (last != null) {
+                LoopApplier loops = new LoopApplier(pipeline, instance, atMs);
+                loops.stop(loops.release(last));
                 return true;
             }
         }
@@ -194,6 +210,10 @@ record WorkflowAdvancer(PartitionPipeline pipeline, PipelineInstance instance, l
     void stop(int stage) {
         StageRun run = instance.runs[stage];
         if (run == null) {
+            return;
+        }
+        if (run.is(StageRunFlag.AT_MAX)) {
+            var _ = new LoopApplier(pipeline, instance, atMs).release(run);
             return;
         }
         for (StageRun task : run.tasks()) {

@@ -122,6 +122,8 @@ final class WorkflowCodec {
             if (run.state != StageRun.State.DONE) {
                 out.writeSigned(run.sinceMs - run.instance.startedMs);
                 out.writeNumber(run.dueMs);
+            }
+            if (!run.hasResult()) {
                 return;
             }
             numbers(out, run.absent, run.results().length);
@@ -227,6 +229,8 @@ final class WorkflowCodec {
             if (run.state != StageRun.State.DONE) {
                 run.sinceMs = run.instance.startedMs + in.readSigned();
                 run.dueMs = in.readNumber();
+            }
+            if (!run.hasResult()) {
                 return;
             }
             run.absent = (char) in.readInt();

@@ -2,6 +2,7 @@ package io.hadron.core.pipeline.view;
 
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.PipelineEntry;
+import io.hadron.core.pipeline.model.StageRunFlag;
 import io.hadron.core.pipeline.model.WorkflowGraph;
 import io.hadron.core.pipeline.state.DerivedStageStates;
 import io.hadron.core.pipeline.state.FanOutStageRun;
@@ -89,12 +90,13 @@ record StageViews(PipelineInstance instance, DerivedStageStates states) {
     }
 
     static List<InstanceView.Value> values(PipelineInstance instance, int stage, int output) {
+        StageRun run = instance.stageRun(stage);
+        boolean atMax = run != null && run.is(StageRunFlag.AT_MAX);
         PayloadRef again = instance.again(new WorkflowGraph.Source(stage, output));
-        if (again != null) {
+        if (again != null && !atMax) {
             return List.of(new InstanceView.Value(0, StageRun.Result.UNKNOWN, again));
         }
-        StageRun run = instance.stageRun(stage);
-        if (run == null || !run.gives(output)) {
+        if (run == null || !(atMax || run.gives(output))) {
             return List.of();
         }
         if (run.spec().await() != null) {

@@ -36,6 +36,7 @@ final class LoopLedger {
     private final Map<String, Integer> roundByEvent = new HashMap<>();
     private final Map<String, Integer> lastRounds = new HashMap<>();
     private final Map<String, Integer> retries = new HashMap<>();
+    private final Map<String, Integer> earlyEnds = new HashMap<>();
     private final Map<String, Set<Integer>> billed = new HashMap<>();
 
     /** By {@code pipeline partition/offset}. */
@@ -110,6 +111,11 @@ final class LoopLedger {
         retries.merge(order, 1, Integer::sum);
     }
 
+    /** An operator tries to end a loop that is parked at its max. */
+    void mayEndIn(String order, int round) {
+        earlyEnds.put(order, round);
+    }
+
     /** The cancellation of an instance is confirmed. */
     void cancelled(String place) {
         Standing standing = parents.getOrDefault(place, children.get(place));
@@ -143,7 +149,9 @@ final class LoopLedger {
                 owner.equals(work),
                 Rule.U1_ROUND_KEYS,
                 work + " has the key of " + owner + ": " + key);
-        String first = keyByTask.computeIfAbsent(place + " " + work, _ -> key);
+        // No child undoes its work, so all children of a ticket share their keys.
+        String task = children.containsKey(place) ? work : place + " " + work;
+        String first = keyByTask.computeIfAbsent(task, _ -> key);
         require(
                 first.equals(key),
                 Rule.U1_ROUND_KEYS,
@@ -223,7 +231,8 @@ final class LoopLedger {
             Set<Integer> bills = billed.getOrDefault(parent.name, Set.of());
             require(
                     parent.phase != InstancePhase.DONE
-                            || bills.size() == rounds.applyAsInt(parent.name),
+                            || bills.size() == rounds.applyAsInt(parent.name)
+                            || bills.size() == earlyEnds.getOrDefault(parent.name, -1),
                     Rule.U1_ROUND_KEYS,
                     parent + " has the bills " + bills);
         }

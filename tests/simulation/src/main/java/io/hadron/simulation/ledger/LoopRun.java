@@ -256,6 +256,22 @@ public final class LoopRun implements RunPart {
     private void unpark(ShopPartition partition, InstanceView instance, String name) {
         if (instance.notes().stream().anyMatch(note -> note.text().contains("its max"))) {
             scene.reached(LoopSituation.PARKED_AT_MAX);
+            if (instance.isAt(LoopGraph.BILL, true) && dice.chance(0.3)) {
+                ledger.mayEndIn(
+                        name, instance.round(instance.graph().spec().stageIndex(LoopGraph.BILL)));
+                var request =
+                        PipelineOrderRequest.newBuilder()
+                                .setOrder(PipelineOrder.ORDER_RESOLVE)
+                                .setStage(LoopGraph.BILL)
+                                .setResult(
+                                        Handlers.Result.of(TaskReportKind.TASK_COMPLETE).report());
+                order(
+                        partition,
+                        instance,
+                        request,
+                        () -> scene.reached(LoopSituation.ENDED_AT_MAX));
+                return;
+            }
         }
         StageRun doubted =
                 IntStream.range(0, instance.graph().size())
