@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Reports the unfinished work of the pipelines of a partition. Shard thread only. */
 record PipelineBacklog(PipelinesView pipelines, ReadablePartition partition) {
@@ -46,7 +47,7 @@ record PipelineBacklog(PipelinesView pipelines, ReadablePartition partition) {
         return Math.max(0, lag);
     }
 
-    /** Whether the lag is only an upper bound, because the tier has not answered yet. */
+    /** Tells whether the lag is only an upper bound, because the tier has not answered yet. */
     static boolean isBound(PipelineView view, ReadablePartition partition) {
         return partition.isTiered(view.head())
                 && partition.visible().knownHiddenFrom(view.head()).isEmpty();
@@ -70,7 +71,25 @@ record PipelineBacklog(PipelinesView pipelines, ReadablePartition partition) {
                 .setUnfinished(view.counts().open())
                 .setKeyedOpen(view.findsByKey() ? view.counts().open() : 0)
                 .putAllOutputs(outputs)
-                .putAllStages(stages);
+                .putAllStages(stages)
+                .putAllCalls(calls(view));
+    }
+
+    /** A stage that calls another pipeline in each revision counts for both. */
+    private static Map<String, Long> calls(PipelineView view) {
+        Map<String, Long> calls = new TreeMap<>();
+        view.pipeline
+                .stages()
+                .forEach((name, queue) ->
+                        view.pipeline.graphs().values().stream()
+                                .flatMap(graph -> graph.spec().stages().stream())
+                                .filter(stage -> stage.name().equals(name) && queue.awaiting() > 0)
+                                .flatMap(stage -> Stream.ofNullable(stage.call()))
+                                .map(call -> call.pipeline().value())
+                                .distinct()
+                                .forEach(callee ->
+                                        calls.merge(callee, (long) queue.awaiting(), Long::sum)));
+        return calls;
     }
 
     List<NamingText> trimWarnings(long firstOffset) {

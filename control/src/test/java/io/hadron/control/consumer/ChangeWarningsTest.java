@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each warning of the guide on changes. */
 class ChangeWarningsTest {
     private static final Backlog BUSY =
-            new Backlog(true, false, 7, 3, 2, Map.of(), Map.of("a", 5L), 0, 0);
+            new Backlog(true, false, 7, 3, 2, Map.of(), Map.of("a", 5L), 0, 0, Map.of());
     private static final String STAGE = "{name: a, outputs: [{name: o, stream: out}]}";
 
     private static String document(String name, String fields) {
@@ -114,7 +114,8 @@ class ChangeWarningsTest {
         assertThat(
                         deletion(
                                 "Pipeline/default/p",
-                                new Backlog(false, false, 0, 0, 0, Map.of(), Map.of(), 0, 0)))
+                                new Backlog(
+                                        false, false, 0, 0, 0, Map.of(), Map.of(), 0, 0, Map.of())))
                 .contains("not all partitions answer");
     }
 

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KeyedGrowthTest {
     private static final String UNIQUE = "unique: key, stages: [{name: a}]";
     private static final String GROWN = document("Stream", "in", "partitions: 2");
-    private static final Backlog BUSY = new Backlog(true, false, 1, 0, 0, Map.of(), Map.of(), 1, 1);
+    private static final Backlog BUSY =
+            new Backlog(true, false, 1, 0, 0, Map.of(), Map.of(), 1, 1, Map.of());
 
     private static Consequences of(String pipeline, Backlog backlog, String... changes) {
         return of(FeatureLevel.WORKFLOWS, pipeline, backlog, changes);
@@ -45,7 +46,9 @@ class KeyedGrowthTest {
                     """)
     void keysMoveOnlyIfNoInstanceNeedsThem(
             String pipeline, boolean complete, long keyed, long unread, String reason) {
-        var backlog = new Backlog(complete, false, keyed, 0, 0, Map.of(), Map.of(), keyed, unread);
+        var backlog =
+                new Backlog(
+                        complete, false, keyed, 0, 0, Map.of(), Map.of(), keyed, unread, Map.of());
         assertThat(of(pipeline, backlog, GROWN).problems())
                 .hasSize(reason.isEmpty() ? 0 : 1)
                 .allMatch(problem -> problem.message().contains(reason));

@@ -11,6 +11,7 @@ import java.util.Map;
  * @param stages by name: the open instances that have not done the stage
  * @param keyedOpen open instances, if a revision that is in use finds instances by key
  * @param unread records of the input that a pipeline has not looked at
+ * @param calls by the name of the called pipeline: the tasks that wait for a child
  */
 public record Backlog(
         boolean complete,
@@ -21,4 +22,5 @@ public record Backlog(
         Map<String, Long> outputs,
         Map<String, Long> stages,
         long keyedOpen,
-        long unread) {}
+        long unread,
+        Map<String, Long> calls) {}

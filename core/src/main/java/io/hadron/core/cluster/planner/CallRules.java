@@ -1,5 +1,6 @@
 package io.hadron.core.cluster.planner;
 
+import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.CallSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectName;
@@ -9,6 +10,8 @@ import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StageSpec.Dependency;
 import io.hadron.core.model.StreamSpec;
@@ -16,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -38,6 +42,53 @@ record CallRules(
 
     static ObjectRef callee(ObjectRef caller, ObjectName name) {
         return ObjectRef.of(Kind.PIPELINE, caller.qualified().sibling(name));
+    }
+
+    /**
+     * Returns the warnings about the open calls from and to a pipeline that is removed. Older
+     * revisions count too.
+     */
+    static List<String> cutCalls(
+            MetadataView state,
+            PipelineInfo pipeline,
+            Set<ObjectRef> removed,
+            Function<SchemaObject, Backlog> backlogs) {
+        List<String> warnings = new ArrayList<>();
+        backlogs.apply(pipeline)
+                .calls()
+                .forEach((name, count) -> {
+                    ObjectRef callee = callee(pipeline.ref(), new ObjectName(name));
+                    if (!removed.contains(callee)) {
+                        warnings.add(
+                                count
+                                        + " open children in "
+                                        + callee
+                                        + " go on without their caller. To stop them, first cancel the instances in: hadron pipeline instances "
+                                        + pipeline.name()
+                                        + " --open");
+                    }
+                });
+        for (PipelineInfo caller : state.pipelines()) {
+            boolean mayCall =
+                    caller.meta().revision() > 1
+                            || caller.spec().callees().contains(pipeline.name().name());
+            long count =
+                    mayCall
+                                    && !removed.contains(caller.ref())
+                                    && caller.name().namespace().equals(pipeline.name().namespace())
+                            ? backlogs.apply(caller)
+                                    .calls()
+                                    .getOrDefault(pipeline.name().name().value(), 0L)
+                            : 0;
+            if (count > 0) {
+                warnings.add(
+                        count
+                                + " open calls of "
+                                + caller.ref()
+                                + " lose their children, whose work may be partly done");
+            }
+        }
+        return warnings;
     }
 
     void check() {

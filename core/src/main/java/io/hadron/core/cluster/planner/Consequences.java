@@ -131,11 +131,14 @@ public final class Consequences {
                 warnOf(now, backlog.unfinished(), "unfinished messages are dropped");
                 warnOf(now, backlog.locked(), "acks in open transactions lose their effect");
             }
-            case PipelineInfo _ ->
-                    warnOf(
-                            now,
-                            backlogs.apply(now).unfinished(),
-                            "open instances end without their remaining stages");
+            case PipelineInfo pipeline -> {
+                warnOf(
+                        now,
+                        backlogs.apply(now).unfinished(),
+                        "open instances end without their remaining stages");
+                CallRules.cutCalls(state, pipeline, removed, backlogs)
+                        .forEach(text -> warn(now, text));
+            }
             case SchemaObject _ -> {}
         }
     }

@@ -43,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -328,8 +329,16 @@ final class ObjectPlanner {
             case GroupInfo group ->
                     List.of("the group's progress on " + group.spec().stream() + " is lost");
             case WorkInfo work -> WorkChanges.lossOfDeletion(work.spec());
-            case PipelineInfo _ ->
-                    List.of("the pipeline's open instances and its history are lost");
+            case PipelineInfo pipeline ->
+                    Stream.concat(
+                                    Stream.of(
+                                            "the pipeline's open instances and its history are lost"),
+                                    pipeline.spec().callees().stream()
+                                            .map(callee ->
+                                                    "its open children in "
+                                                            + callee
+                                                            + " are not cancelled, and their results are lost"))
+                            .toList();
         };
     }
 

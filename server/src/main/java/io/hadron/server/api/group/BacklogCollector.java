@@ -161,9 +161,11 @@ public record BacklogCollector(
     private static Backlog sum(List<ObjectBacklog> parts, int partitions) {
         Map<String, Long> outputs = new TreeMap<>();
         Map<String, Long> stages = new TreeMap<>();
+        Map<String, Long> calls = new TreeMap<>();
         for (ObjectBacklog part : parts) {
             part.getOutputsMap().forEach((name, count) -> outputs.merge(name, count, Long::sum));
             part.getStagesMap().forEach((name, count) -> stages.merge(name, count, Long::sum));
+            part.getCallsMap().forEach((name, count) -> calls.merge(name, count, Long::sum));
         }
         return new Backlog(
                 parts.stream().flatMap(part -> part.getPartitionsList().stream()).distinct().count()
@@ -175,6 +177,7 @@ public record BacklogCollector(
                 outputs,
                 stages,
                 parts.stream().mapToLong(ObjectBacklog::getKeyedOpen).sum(),
-                parts.stream().mapToLong(ObjectBacklog::getUnread).sum());
+                parts.stream().mapToLong(ObjectBacklog::getUnread).sum(),
+                calls);
     }
 }
