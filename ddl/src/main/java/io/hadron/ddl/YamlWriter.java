@@ -62,7 +62,9 @@ public final class YamlWriter {
 
     private void field(Object name, Object value, String indent) {
         out.append(indent).append(scalar.apply(name)).append(':');
-        if (value instanceof Map || value instanceof List) {
+        if (value instanceof List<?> items && items.isEmpty()) {
+            out.append(" []\n");
+        } else if (value instanceof Map || value instanceof List) {
             out.append('\n');
             node(value, indent + "  ");
         } else if (value instanceof String text && fitsBlock(text)) {

@@ -2,8 +2,10 @@ package io.hadron.ddl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.NamespaceName;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -163,5 +165,22 @@ class LoopRulesTest {
                 .filter(it -> it.advice().contains("'undoes'"))
                 .map(it -> it.message())
                 .toList();
+    }
+
+    @Test
+    void aRenderedDocumentKeepsTheChoicesThatSilenceWarnings() {
+        String caller =
+                "\n---\n{kind: Pipeline, metadata: {name: q}, spec: {input: other, stages: [{name: x, call: p}]}}";
+        DesiredObject given =
+                parse(document("", "a; retry: {onUnknown: fail} / u; onFailure: [a]; undoes: []"))
+                        .documents()
+                        .getLast();
+
+        DdlResult again =
+                parse(DdlRenderer.yaml(given.name(), given.labels(), given.spec()) + caller);
+
+        assertThat(again.problems()).isEmpty();
+        assertThat(again.documents()).map(DesiredObject::spec).contains(given.spec());
+        assertThat(again.warnings()).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.LevelNeed;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ final class FieldRow<S, F extends FieldPath> {
     private final FieldContent<S> content;
     private Predicate<S> present = _ -> true;
     private Flattener<S> flattener;
+    private BiFunction<S, String, @Nullable Object> writer;
     private boolean keepsPlace;
     private boolean lastInPlans;
     private boolean required;
@@ -32,6 +34,7 @@ final class FieldRow<S, F extends FieldPath> {
         this.field = field;
         this.content = content;
         this.flattener = content::flatten;
+        this.writer = content::write;
     }
 
     /** Leaves the field out of documents and plans unless the condition holds. */
@@ -49,6 +52,12 @@ final class FieldRow<S, F extends FieldPath> {
 
     FieldRow<S, F> plannedBy(Flattener<S> other) {
         flattener = other;
+        return this;
+    }
+
+    /** Gives documents another form of the value, which must be read as the same value. */
+    FieldRow<S, F> writtenBy(BiFunction<S, String, @Nullable Object> other) {
+        writer = other;
         return this;
     }
 
@@ -100,7 +109,7 @@ final class FieldRow<S, F extends FieldPath> {
     }
 
     void write(S spec, String namespace, Map<String, Object> fields) {
-        Object value = present.test(spec) ? content.write(spec, namespace) : null;
+        Object value = present.test(spec) ? writer.apply(spec, namespace) : null;
         if (value != null) {
             fields.put(field.name(), value);
         }

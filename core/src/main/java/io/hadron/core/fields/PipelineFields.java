@@ -18,6 +18,7 @@ import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.TenantSpec;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,6 +126,7 @@ public final class PipelineFields {
             SPEC.items("stages", StageFields.STAGE, PipelineSpec::stages)
                     .required()
                     .plannedBy(PipelineFields::flattenStages)
+                    .writtenBy(PipelineFields::writeStages)
                     .doc("The steps of each instance.");
 
     private PipelineFields() {}
@@ -259,6 +261,26 @@ public final class PipelineFields {
                 repeat,
                 call.call(),
                 null);
+    }
+
+    /**
+     * A stage in an {@code onFailure} states its {@code onUnknown}, since plans warn of a missing
+     * one. Released formats do not store whether the default was written.
+     */
+    private static List<Map<String, Object>> writeStages(PipelineSpec spec, String namespace) {
+        List<Map<String, Object>> written = new ArrayList<>();
+        for (StageSpec stage : spec.stages()) {
+            Map<String, Object> fields = StageFields.STAGE.write(stage, namespace);
+            if (stage.hasWorker()
+                    && spec.stages().stream()
+                            .anyMatch(other -> other.onFailure().contains(stage.name()))) {
+                Map<String, Object> retry = StageFields.RETRY.write(stage, namespace);
+                retry.putIfAbsent(StageFields.ON_UNKNOWN.name(), "fail");
+                fields.put(StageFields.RETRY.name(), retry);
+            }
+            written.add(fields);
+        }
+        return written;
     }
 
     /** Plans know stages by name, so that a new stage does not seem to change all later ones. */
