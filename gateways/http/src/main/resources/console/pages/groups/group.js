@@ -1,4 +1,5 @@
 import { Action } from '../../kit/action.js';
+import { path } from '../../kit/api.js';
 import { Button } from '../../kit/controls.js';
 import { Await } from '../../kit/empty.js';
 import { Findings } from '../../kit/findings.js';
@@ -12,12 +13,13 @@ import { href, hrefWith, objectHref } from '../../kit/router.js';
 import { RangeSwitch, SeriesChart, useSeries } from '../../kit/series.js';
 import { Notice } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
+import { limitText } from '../pipelines/flow.js';
 import { SeekGroup } from './seek.js';
 import { groupRoute, GroupState, lagTime, streamOf } from './summary.js';
 import { GroupTabs } from './tabs.js';
 
 /**
- * @import { GroupDetails } from 'hadron-api'
+ * @import { GroupDetails, GroupSpec } from 'hadron-api'
  * @typedef {{group: GroupDetails}} Props
  */
 
@@ -84,6 +86,9 @@ export function Obstacles({ group: { unanswered, partitions } }) {
 
 /** @param {Props} props */
 function KeyFigures({ group }) {
+  /** @type {import('../../kit/poll.js').Loaded<{spec: GroupSpec}>} */
+  const described = usePoll(group.kafka ? null : path`/objects/Group/${group.namespace}/${group.name}`);
+  const limit = described.data?.spec.limit;
   return html`
     <${Figures}>
       <${Figure} label="Lag" value=${count(group.lag)} hint="unfinished messages" />
@@ -92,6 +97,7 @@ function KeyFigures({ group }) {
       <${Figure} label="Waiting" value=${count(group.waiting)} hint="for another attempt" />
       <${Figure} label="Behind a key" value=${count(group.behindKey)} hint="to keep their order"
         href=${hrefWith({ tab: 'keys' })} />
+      ${limit && html`<${Figure} label="Limit" value=${limitText(limit)} hint="at most, in all partitions" />`}
     <//>`;
 }
 

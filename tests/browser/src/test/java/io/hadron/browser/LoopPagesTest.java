@@ -167,5 +167,11 @@ class LoopPagesTest extends ActionPageTest {
         assertThat(verdict()).containsText("send is held back by its limit of 1");
         open("/pipelines/limited/mail/0/3");
         assertThat(verdict()).containsText("Waits until its tenant runs fewer");
+
+        node().apply(
+                        "{kind: Group, metadata: {namespace: limited, name: mailer}, spec: {stream: in, limit: {rate: 100, inFlight: 20}}}");
+        open("/groups/limited/mailer");
+        assertThat(page.locator("main")).containsText("100/s, 20 in flight");
+        assertEquals(List.of(), Look.flaws(page, "limited-group"));
     }
 }
