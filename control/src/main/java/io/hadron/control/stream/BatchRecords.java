@@ -55,7 +55,7 @@ public final class BatchRecords {
         return reader.next() ? reader.record() : null;
     }
 
-    /** Whether a read has brought the gap of an accepted loss. Such a gap comes alone. */
+    /** True if a read has brought the gap of an accepted loss. Such a gap comes alone. */
     public static boolean isLostPack(StoredBatch batch) {
         return batch.control() && GapBatch.isLostPack(view(batch));
     }

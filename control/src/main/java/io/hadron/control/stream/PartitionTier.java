@@ -49,7 +49,7 @@ public interface PartitionTier {
     /** Must precede each commit: the first one of a term takes in whatever has survived. */
     void beforeCommit();
 
-    /** Whether nothing is under way that needs a leader. */
+    /** True if nothing is under way that needs a leader. */
     boolean isQuiet();
 
     /** The committed row. Only a leader is sure to know the newest one. */
@@ -73,7 +73,7 @@ public interface PartitionTier {
      */
     boolean hasLostOutcomes();
 
-    /** Whether records may be deleted only through the row. */
+    /** True if records may be deleted only through the row. */
     boolean holdsTrims();
 
     TierSettings.Times times();

@@ -31,7 +31,7 @@ public interface ReadablePartition {
     StreamClock clock();
 
     /**
-     * Whether the partition accepts writes now. Thread-safe, but the answer may be outdated at
+     * True if the partition accepts writes now. Thread-safe, but the answer may be outdated at
      * once.
      */
     boolean isServing();
@@ -74,7 +74,7 @@ public interface ReadablePartition {
     /** The first offset that is served from this disk. */
     long localFirst();
 
-    /** Whether an offset is served from the tier. */
+    /** True if an offset is served from the tier. */
     boolean isTiered(long offset);
 
     /**

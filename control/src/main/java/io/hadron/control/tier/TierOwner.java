@@ -31,7 +31,7 @@ public final class TierOwner {
                     public void settle() {}
                 };
 
-        /** Whether the directory is a copy of the one in which the node has last used the tier. */
+        /** True if the directory is a copy of the one in which the node has last used the tier. */
         boolean isMoved();
 
         /** Makes the present directory the original. */

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pipeline does about the end of an instance.
+ * A pipeline's rules for the end of an instance.
  *
  * @param returns the outputs that are the result of an instance
  * @param events null = no end is published

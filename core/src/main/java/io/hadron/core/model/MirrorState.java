@@ -132,7 +132,7 @@ public record MirrorState(
                 : new MirrorState(next.epoch | HAD_OTHER_SOURCE, null, "", next.parts);
     }
 
-    /** Whether the mirror may hold records from a former source. Known from feature level 19 on. */
+    /** True if the mirror may hold records from a former source. Known from feature level 19 on. */
     public boolean hadOtherSource() {
         return (epoch & HAD_OTHER_SOURCE) != 0;
     }

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What the metadata know of a stream's place in the tier.
+ * A stream's place in the tier, as the metadata record it.
  *
  * @param tag the random part of its folder's name; 0 for a stream from before feature level 19
  * @param gaps by partition and offset, and never adjacent

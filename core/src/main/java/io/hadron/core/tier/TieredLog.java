@@ -37,7 +37,7 @@ public record TieredLog(
                 .orElse(offset);
     }
 
-    /** Whether all of the damage is deleted, or accepted as lost. */
+    /** True if all of the damage is deleted, or accepted as lost. */
     public boolean passes(PackDamage damage) {
         return lostUntil(Math.max(first, damage.from())) >= damage.to();
     }

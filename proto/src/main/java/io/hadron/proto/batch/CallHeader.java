@@ -35,7 +35,7 @@ public final class CallHeader {
     }
 
     /**
-     * Clients cannot use the ids from 2^62 on. Those of schedules have no control group in their
+     * Clients cannot use the ids from 2^62 on. The ids of schedules have no control group in their
      * middle bits.
      */
     private static boolean isOfPipelines(long producerId) {

@@ -51,7 +51,7 @@ public final class JournalReader implements AutoCloseable {
         return ByteBuffer.allocate(bytes).put(read(at.file(), at.offset(), bytes)).flip();
     }
 
-    /** Whether the rest of a file has other bytes than zeros, and no header of an earlier use. */
+    /** True if the rest of a file has other bytes than zeros, and no header of an earlier use. */
     public boolean hasRemains(JournalPosition after) throws IOException {
         boolean remains = false;
         for (long at = after.offset(); ; at += WINDOW_BYTES) {
@@ -119,13 +119,13 @@ public final class JournalReader implements AutoCloseable {
         }
     }
 
-    /** Whether the seal of this position is in its place. */
+    /** True if the seal of this position is in its place. */
     public boolean isSealed(JournalPosition end) throws IOException {
         return end.equals(
                 JournalSeal.read(read(end.file(), end.offset(), JournalSeal.BYTES), 0, end.salt()));
     }
 
-    /** Whether the rest of the file has the seal of a later commit. */
+    /** True if the rest of the file has the seal of a later commit. */
     public boolean hasLaterSeal(JournalPosition end) throws IOException {
         for (long at = end.offset(); ; at += DirectIo.BLOCK) {
             ByteBuffer bytes = read(end.file(), at, JournalSeal.BYTES);

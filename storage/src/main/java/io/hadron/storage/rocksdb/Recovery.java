@@ -16,7 +16,7 @@ sealed interface Recovery permits JournalRecovery, LogRecovery {
     /** Whether changes are missing in a way that a kill cannot cause. */
     boolean machineDied();
 
-    /** Whether the last acknowledged commit may be missing, although each one was synced. */
+    /** True if the last acknowledged commit may be missing, although each one was synced. */
     default boolean unsure() {
         return false;
     }

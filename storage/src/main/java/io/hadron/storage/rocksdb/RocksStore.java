@@ -176,7 +176,7 @@ public final class RocksStore implements Store {
     }
 
     /**
-     * Whether the last commit before a crash may be missing, although it was acknowledged. A torn
+     * True if the last commit before a crash may be missing, although it was acknowledged. A torn
      * write looks the same. This lasts over restarts, until {@link #doubtRecorded}.
      */
     public boolean isUnsure() {

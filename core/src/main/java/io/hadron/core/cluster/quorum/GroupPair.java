@@ -267,7 +267,7 @@ public record GroupPair(ControlGroup data, @Nullable ControlGroup consumers) {
                 && !lacksWitness(group, isUp);
     }
 
-    /** Whether a recovery needs a further member, because some of those that are up are unsure. */
+    /** True if a recovery needs a further member, because some of those that are up are unsure. */
     public static boolean lacksWitness(ControlGroup group, Predicate<NodeId> isUp) {
         if (group.unsure().isEmpty()) {
             return false;

@@ -8,7 +8,7 @@ import io.hadron.core.pipeline.model.NoticeBody;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The inputs of calls and notices. Those that come from a record may be repeated. */
+/** The inputs of calls and notices. An input that comes from a record may be repeated. */
 public sealed interface CallInput extends PipelineInput.OfCalls {
     ObjectId pipeline();
 

@@ -42,7 +42,7 @@ public final class InstanceTable {
     /** Instances with a parked stage. */
     final TreeSet<PipelineInstance> parked = new TreeSet<>(PipelineInstance.BY_OFFSET);
 
-    /** Those without a tenant. */
+    /** The queued instances without a tenant. */
     private final TreeSet<PipelineInstance> queued = new TreeSet<>(PipelineInstance.BY_OFFSET);
 
     private final TreeSet<PipelineInstance> delayed =

@@ -128,7 +128,7 @@ final class EarlierPoints {
         return Duration.between(newest.first().time(), now).compareTo(fullEvery) < 0;
     }
 
-    /** Whether {@code hadron backup verify} has found damage in the newest chain. */
+    /** True if {@code hadron backup verify} has found damage in the newest chain. */
     boolean isKnownDamaged() {
         Chain newest = chains.getLast().chain();
         boolean marked = catalog.isMarkedDamaged(newest);

@@ -19,7 +19,7 @@ final class SimNode {
     /** Whether the current incarnation lacks only data that was never synced. */
     boolean onlyUnsynced;
 
-    /** Whether the store doubts its last write, and the cluster may not know that yet. */
+    /** True if the store doubts its last write, and the cluster may not know that yet. */
     boolean unsure;
 
     /**
