@@ -45,7 +45,7 @@ record ResumeDecider(
                     run.is(StageRunFlag.PULLED)
                             ? offer.deadlineMs
                             : now
-                                    + (run.hasAttemptsLeft()
+                                    + (run.hasAttemptsLeft() && !run.is(StageRunFlag.AHEAD)
                                             ? PipelineLimits.RESUME_MS
                                             : PipelineLimits.GRACE_MS);
             attempts.orphan(offer, Math.min(resumeByMs, offer.deadlineMs), true);

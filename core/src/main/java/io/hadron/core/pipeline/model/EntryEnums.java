@@ -32,7 +32,8 @@ public final class EntryEnums {
                     PipelineEntry.Fact.MAY_SLEEP,
                     PipelineEntry.Fact.UNUSABLE_RESULT,
                     PipelineEntry.Fact.LATE_RESULT,
-                    PipelineEntry.Fact.HARMLESS);
+                    PipelineEntry.Fact.HARMLESS,
+                    PipelineEntry.Fact.AHEAD);
 
     private EntryEnums() {}
 

@@ -216,7 +216,12 @@ public sealed interface PipelineEntry {
         /** The handler of an attempt that is over has returned a result. */
         LATE_RESULT,
         /** See {@link StageRunFlag#HARMLESS}. */
-        HARMLESS
+        HARMLESS,
+
+        /**
+         * The leader has taken the running attempt for a worker that pulls, and may not have it.
+         */
+        AHEAD
     }
 
     /** The running attempt has this much time beyond the timeout of its stage. */

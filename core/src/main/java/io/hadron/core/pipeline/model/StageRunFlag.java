@@ -26,7 +26,10 @@ public enum StageRunFlag {
     /** All failed attempts were postponements beyond their bound. */
     HARMLESS(2048),
     /** The run has its result, and is parked because that asks for a round beyond {@code max}. */
-    AT_MAX(4096);
+    AT_MAX(4096),
+
+    /** See {@link PipelineEntry.Fact#AHEAD}. */
+    AHEAD(8192);
 
     public final int bit;
 

@@ -32,6 +32,7 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
         run.attempts++;
         run.extraSeconds = 0;
         run.set(StageRunFlag.PULLED, false);
+        run.set(StageRunFlag.AHEAD, false);
         run.set(StageRunFlag.MAY_SLEEP, false);
         run.dueMs = entry.atMs();
         run.worker = entry.worker().intern();
@@ -204,6 +205,7 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
             case RETURNED ->
                     returned(pipeline, run(pipeline, ref, StageRun.State.READY), entry.atMs());
             case PULLED -> run(pipeline, ref, StageRun.State.TAKEN).set(StageRunFlag.PULLED, true);
+            case AHEAD -> run(pipeline, ref, StageRun.State.TAKEN).set(StageRunFlag.AHEAD, true);
             case REJECTED ->
                     run(pipeline, ref, StageRun.State.TAKEN).set(StageRunFlag.REJECTED, true);
             case HARMLESS ->
