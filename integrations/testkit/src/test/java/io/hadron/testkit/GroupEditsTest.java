@@ -1,12 +1,16 @@
 package io.hadron.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.Event;
 import io.hadron.client.Outcome;
+import io.hadron.client.admin.Change;
+import io.hadron.client.admin.ChangeSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,7 +20,11 @@ class GroupEditsTest extends LocalTest {
     private volatile boolean open;
 
     private void group(String fields) {
-        hadron.applyYaml("{kind: Group, metadata: {name: g}, spec: {stream: in, " + fields + "}}");
+        hadron.applyYaml(document(fields));
+    }
+
+    private static String document(String fields) {
+        return "{kind: Group, metadata: {name: g}, spec: {stream: in, " + fields + "}}";
     }
 
     private AutoCloseable worker() {
@@ -74,5 +82,27 @@ class GroupEditsTest extends LocalTest {
         assertThat(done).containsExactlyInAnyOrder("postponed", "failed", "unread");
         assertThat(values("letters")).isEmpty();
         assertThat(values("out")).isEmpty();
+    }
+
+    private List<Change> plan(String fields) {
+        return hadron.admin().plan(ChangeSet.of("f", document(fields))).changes().stream()
+                .filter(change -> !change.fields().isEmpty())
+                .toList();
+    }
+
+    @Test
+    void commitWithinIsStoredAndBounded() {
+        group("commitWithin: 0s");
+        assertThat(plan("commitWithin: 0s")).isEmpty();
+        assertThat(plan("commitWithin: 1m")).hasSize(1);
+        assertThatThrownBy(() -> group("commitWithin: 61s")).hasMessageContaining("0s to 1m");
+    }
+
+    @Test
+    void commitWithinIsNamedAsIdleInAnOrderedGroup() {
+        group("maxInFlight: 10");
+        assertThat(plan("maxInFlight: 1, commitWithin: 5s"))
+                .flatMap(Change::warnings)
+                .anyMatch(warning -> warning.startsWith("commitWithin has no effect"));
     }
 }
