@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the headers with which tasks go to a worker. */
 record TaskPushes(ConnectedWorker worker, PipelineWriter writer) {
     TaskPush header(List<AssignedTask> tasks) {
-        TaskPush.Builder push = TaskPush.newBuilder();
+        TaskPush.Builder push = TaskPush.newBuilder().setWaiting(worker.waiting());
         List<RevisionGraph> graphs = new ArrayList<>(1);
 
         for (AssignedTask task : tasks) {
@@ -42,6 +42,7 @@ record TaskPushes(ConnectedWorker worker, PipelineWriter writer) {
                             .setAttempt(task.attempt())
                             .setConfirm(task.confirm() || worker.isPaused())
                             .setSuspect(task.suspect())
+                            .setTakeId(worker.takeId(task.token()))
                             .setShape(graphs.indexOf(task.graph())));
         }
         return push.build();

@@ -69,7 +69,10 @@ final class TaskReports {
         if (request.hasDemand()) {
             writer.step(
                     new PipelineInput.WorkerDemands(
-                            from.worker, Math.clamp(request.getDemand(), 0, MAX_DEMAND)));
+                            from.worker,
+                            Math.clamp(request.getDemand(), 0, MAX_DEMAND),
+                            request.getTakeId(),
+                            request.getTakeDue()));
         }
         if (request.getDrain()) {
             writer.step(new PipelineInput.WorkerDraining(from.worker));

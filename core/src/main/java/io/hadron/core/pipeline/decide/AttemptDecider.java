@@ -57,10 +57,18 @@ final class AttemptDecider {
             offer.presumed = false;
         }
         switch (report) {
-            case PipelineInput.Take _ -> {}
-            case PipelineInput.TakeDurably _ -> record.hurry();
+            case PipelineInput.Take _ -> confirm(offer);
+            case PipelineInput.TakeDurably _ -> {
+                if (offer != null && offer.takeId != 0) {
+                    // The time of a task that has waited at its worker begins now.
+                    confirm(offer);
+                    extend(offer, offer.run.spec().timeout().toMillis());
+                }
+                record.hurry();
+            }
             case PipelineInput.Extend in -> {
                 if (offer != null) {
+                    confirm(offer);
                     extend(offer, in.moreMs());
                 }
             }
@@ -118,6 +126,37 @@ final class AttemptDecider {
     }
 
     /**
+     * Takes a task as it is offered. Unless its worker speaks of it soon, the task has not arrived,
+     * and is offered again without an attempt.
+     */
+    void takeAhead(TaskOffer offer) {
+        ConnectedWorker worker = offer.worker;
+        record.decide(new Taken(offer.ref(), clock.nowMs(), worker.name));
+        mark(offer.ref(), Fact.AHEAD);
+        offer.run.setLease(offer);
+        offer.takeId = worker.takeId;
+        offer.deadlineMs = clock.nowMs() + offer.run.spec().timeout().toMillis();
+        orphan(offer, Math.min(offer.deadlineMs, clock.nowMs() + PipelineLimits.GRACE_MS), true);
+        worker.pool.untaken.remove(offer);
+        worker.tookAhead = true;
+    }
+
+    /** Gives a task that was taken ahead its whole time, here and under the next leader. */
+    private void confirm(@Nullable TaskOffer offer) {
+        if (offer == null || !offer.run.is(StageRunFlag.AHEAD)) {
+            return;
+        }
+        if (offer.takeId != 0) {
+            offer.takeId = 0;
+            orphan(offer, 0, false);
+        }
+        if (!offer.run.is(StageRunFlag.PULLED)) {
+            mark(offer.ref(), Fact.PULLED);
+            offer.run.setLease(offer);
+        }
+    }
+
+    /**
      * Counts the attempts that workers may have begun without a report, so that a compensation
      * waits for them.
      */
@@ -137,7 +176,10 @@ final class AttemptDecider {
     private boolean isCalledOff(ConnectedWorker worker, long token) {
         TaskOffer offer = worker.live(token);
         if (offer != null && offer.isTaken()) {
-            return offer.presumed;
+            return offer.presumed
+                    || (offer.takeId != 0
+                            && (worker.isPaused()
+                                    || offer.run.instance.cancels(offer.run.stage())));
         }
         return worker.isPaused()
                 || (offer != null && offer.lent && offer.run.instance.cancels(offer.run.stage()));
@@ -272,7 +314,9 @@ final class AttemptDecider {
             if (offer == null || !offer.isTaken()) {
                 requeue(worker, token);
             } else if (outlive && worker.pulls()) {
-                orphan(offer, offer.deadlineMs, lost);
+                if (offer.takeId == 0) {
+                    orphan(offer, offer.deadlineMs, lost);
+                }
             } else if (outlive && !offer.run.hasAttemptsLeft()) {
                 long resumeByMs =
                         clock.nowMs() + (lost ? PipelineLimits.GRACE_MS : PipelineLimits.RESUME_MS);

@@ -3,6 +3,7 @@ package io.hadron.core.pipeline.decide;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.state.PipelineState;
+import io.hadron.core.pipeline.state.StageQueue;
 import io.hadron.core.pipeline.view.PipelinesView;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,6 +30,17 @@ public final class ConnectedWorker {
     boolean buildsKeys;
 
     long heldBytes;
+
+    /** Names the demand, if the leader may take tasks for it; otherwise 0. */
+    int takeId;
+
+    /**
+     * False while the demand meets a backlog, which the worker has asked other partitions for too.
+     */
+    boolean takesDue;
+
+    boolean tookAhead;
+
     private final PipelineState state;
     private boolean pulls;
     private long demandedBytes;
@@ -81,9 +93,37 @@ public final class ConnectedWorker {
                 : null;
     }
 
-    void demand(int tasks) {
+    /** Returns the demand for which a live task was taken ahead, or 0. */
+    public int takeId(long token) {
+        TaskOffer offer = live(token);
+        return offer == null ? 0 : offer.takeId;
+    }
+
+    /** Returns how many tasks of the stage lack only a worker. */
+    public int waiting() {
+        StageQueue queue = pool.queue();
+        return queue == null
+                        || queue.due().isEmpty()
+                        || pool.pipeline.limitOf(pool.stage) != null
+                        || state.outputs.holdsBack(queue.due().first().spec())
+                ? 0
+                : queue.due().size();
+    }
+
+    /** Follows each round of offers. The first tasks that are taken ahead answer the whole pull. */
+    void offersEnded(boolean noneDue) {
+        takesDue |= noneDue;
+        if (tookAhead) {
+            tookAhead = false;
+            window = 0;
+        }
+    }
+
+    void demand(PipelineInput.WorkerDemands demand) {
         pulls = true;
-        window = tasks;
+        window = demand.tasks();
+        takeId = demand.takeId();
+        takesDue = demand.takeDue();
         demandedBytes = PipelineLimits.DEMAND_BYTES;
     }
 

@@ -135,8 +135,17 @@ public sealed interface PipelineInput {
     /**
      * The worker wants this many further tasks, however many it holds. This replaces its window and
      * its last demand. The demand also ends after {@code PipelineLimits.DEMAND_BYTES}.
+     *
+     * @param takeId other than 0 = the leader may take tasks as it offers them, which ends the
+     *     demand
+     * @param takeDue it may also take tasks that were due before this demand
      */
-    record WorkerDemands(ConnectedWorker worker, int tasks) implements PipelineInput {}
+    record WorkerDemands(ConnectedWorker worker, int tasks, int takeId, boolean takeDue)
+            implements PipelineInput {
+        public WorkerDemands(ConnectedWorker worker, int tasks) {
+            this(worker, tasks, 0, false);
+        }
+    }
 
     /**
      * Removes a worker. Its tasks go to other workers at once. From feature level 13 on, last

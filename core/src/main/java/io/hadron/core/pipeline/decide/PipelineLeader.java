@@ -58,9 +58,10 @@ public final class PipelineLeader {
         this.batchBytes = batchBytes;
         this.clock = new MachineClock(state.lastMs(), driverMs);
         this.intake = new StartDecider(state, record, clock);
-        this.offers = new TaskDispatcher(state, workerTable, record, clock);
+
         this.history = new HistoryExpiry(state, record, clock);
         this.attempts = new AttemptDecider(workerTable, record, clock);
+        this.offers = new TaskDispatcher(state, workerTable, attempts, record, clock);
         this.resumptions = new ResumeDecider(state, workerTable, attempts, record, clock);
         this.orders = new OrderDecider(state, record, clock, attempts);
         this.waits =
@@ -127,7 +128,7 @@ public final class PipelineLeader {
             case PipelineInput.WorkerJoined in -> step = workerTable.join(in);
             case PipelineInput.WorkerDraining in -> in.worker().window = 0;
             case PipelineInput.WorkerDemands in -> {
-                in.worker().demand(in.tasks());
+                in.worker().demand(in);
                 attempts.releaseEnded(in.worker());
             }
             case PipelineInput.WorkerLeft in -> {

@@ -4,6 +4,7 @@ import io.hadron.core.limit.LimitKey;
 import io.hadron.core.limit.LimitShare;
 import io.hadron.core.machine.MachineClock;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.state.OpenLogRecord;
@@ -34,6 +35,9 @@ final class TaskDispatcher {
 
     private static final long STEAL_CHECK_MS = 500;
 
+    /** With a shorter time limit, a task might end before its take is confirmed. */
+    private static final long SHORTEST_AHEAD_MS = 3_000;
+
     /** A worker passes at most this many tasks that do not suit it. */
     private static final int PASSED_TASKS = 1_000;
 
@@ -42,14 +46,17 @@ final class TaskDispatcher {
     private final PipelineWorkers workerTable;
     private final MachineClock clock;
     private final OpenLogRecord record;
+    private final AttemptDecider attempts;
     private ListHeapBudget lists = ListHeapBudget.ANY;
 
     TaskDispatcher(
             PipelineState state,
             PipelineWorkers workerTable,
+            AttemptDecider attempts,
             OpenLogRecord record,
             MachineClock clock) {
         this.record = record;
+        this.attempts = attempts;
         this.state = state;
         this.workerTable = workerTable;
         this.clock = clock;
@@ -72,6 +79,7 @@ final class TaskDispatcher {
                 if (permits == null) {
                     steal(pool, queue, now, tasks);
                     more |= offerDue(pool, queue, share, null, tasks) == share;
+                    pool.workers.forEach(worker -> worker.offersEnded(queue.due().isEmpty()));
                 } else {
                     lacking.put(
                             new LimitKey(pool.pipeline.id, pool.stage),
@@ -128,12 +136,33 @@ final class TaskDispatcher {
                 unserved++;
             } else {
                 queue.unqueue(run);
-                tasks.add(offerTo(worker, run, clock.nowMs(), ready != null));
+                AssignedTask task = offerTo(worker, run, clock.nowMs(), ready != null);
+                TaskOffer offer = Objects.requireNonNull(TaskOffer.of(run));
+                if (!task.confirm() && mayTakeAhead(offer)) {
+                    attempts.takeAhead(offer);
+                }
+                tasks.add(task);
                 unserved = 0;
                 count++;
             }
         }
         return count;
+    }
+
+    /**
+     * Tells whether a first attempt may be taken in the record that has made it ready, which saves
+     * a request and a sync. The task may never reach its worker, so it must be harmless to repeat.
+     */
+    private boolean mayTakeAhead(TaskOffer offer) {
+        StageSpec spec = offer.run.spec();
+        return offer.worker.takeId != 0
+                && offer.worker.takesDue
+                && state.rules().takesAhead()
+                && spec.maxAttempts() > 1
+                && !spec.parksUnknown()
+                && !offer.run.instance.mayBeUndone()
+                && spec.timeout().toMillis() >= SHORTEST_AHEAD_MS
+                && offer.bytes <= PipelineLimits.DEMAND_BYTES;
     }
 
     private @Nullable StageRun firstFor(ConnectedWorker worker, StageQueue queue) {

@@ -25,6 +25,11 @@ final class TaskOffer implements StageRun.Lease {
     /** The worker may begin the task before the log knows of it. */
     boolean unlogged;
 
+    /**
+     * The demand for which the leader has taken the task; 0 = none, or the worker has confirmed it.
+     */
+    int takeId;
+
     /** The task has used a permit of its stage's limit. */
     boolean limited;
 

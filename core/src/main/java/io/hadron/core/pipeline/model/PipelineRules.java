@@ -76,6 +76,11 @@ public enum PipelineRules {
         return isAtLeast(ROWS);
     }
 
+    /** A leader may take a task for a worker that pulls. */
+    public boolean takesAhead() {
+        return isAtLeast(HANDLERS);
+    }
+
     /** A postponed task uses no attempt, and a handler that has returned is never compensated. */
     public boolean sparesHealthyWork() {
         return isAtLeast(HANDLERS);
