@@ -2979,6 +2979,16 @@ export interface SessionStateSignedOut {
   loginError?: SessionStateLoginError;
 }
 
+/** The answer to a settle that also receives. */
+export interface SettleAnswer {
+  /** one for each item of the body, in their order */
+  results: SettleResult[];
+  /** the next tasks of the stage */
+  tasks: ReceivedTask[];
+  /** further tasks that lacked a worker in the partition of the last one */
+  waiting: number;
+}
+
 /** A ticket with one verdict. */
 export interface SettleEntry {
   /** as a receive has returned it */

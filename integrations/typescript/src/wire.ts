@@ -526,6 +526,16 @@ export interface SchemaNote {
   error?: string;
 }
 
+/** The answer to a settle that also receives. */
+export interface SettleAnswer {
+  /** one for each item of the body, in their order */
+  results: SettleResult[];
+  /** the next tasks of the stage */
+  tasks: ReceivedTask[];
+  /** further tasks that lacked a worker in the partition of the last one */
+  waiting: number;
+}
+
 /** A ticket with one verdict. */
 export interface SettleEntry {
   /** as a receive has returned it */

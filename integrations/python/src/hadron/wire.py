@@ -662,3 +662,14 @@ class SettleResult(TypedDict):
     """the cause of a failure, for people"""
     advice: NotRequired[str]
     """what to do after a failure"""
+
+
+class SettleAnswer(TypedDict):
+    """The answer to a settle that also receives."""
+
+    results: list[SettleResult]
+    """one for each item of the body, in their order"""
+    tasks: list[ReceivedTask]
+    """the next tasks of the stage"""
+    waiting: int
+    """further tasks that lacked a worker in the partition of the last one"""

@@ -14,20 +14,35 @@ import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the tasks of one session into offers. */
 final class PulledTasks extends PullChannel {
+    /** A task that was taken ahead may have met a pause or a cancellation after this time. */
+    private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** Demands are repeated within this time, so a later answer may have waited on its way. */
+    private static final long ANSWER_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
+
     private final Lane lane;
     private final StageSession session;
     private final PullBuffer<StageTask> buffer;
     private final boolean nodePulls;
+    private final KeptTasks kept;
+
+    /** The id of the last demand, and its time. Event loop only. */
+    private int takeId;
+
+    private long demandedNanos;
 
     /** True while a push arrives that is too large to read. Event loop only. */
     private boolean oversized;
 
-    PulledTasks(StageSession session, PullBuffer<StageTask> buffer, boolean nodePulls) {
+    PulledTasks(
+            StageSession session, PullBuffer<StageTask> buffer, KeptTasks kept, boolean nodePulls) {
+        this.kept = kept;
         this.lane = session.worker.settings().lane();
         this.session = session;
         this.buffer = buffer;
@@ -42,7 +57,10 @@ final class PulledTasks extends PullChannel {
     @Override
     protected void demand(int items) {
         if (nodePulls) {
-            session.demand(items);
+            boolean mayTake = buffer.takesAhead() && items > 0;
+            takeId = takeId % Integer.MAX_VALUE + 1;
+            demandedNanos = System.nanoTime();
+            session.demand(items, mayTake ? takeId : 0, mayTake && buffer.hasOneChannel());
         }
     }
 
@@ -70,15 +88,28 @@ final class PulledTasks extends PullChannel {
             tasks.forEach(task -> buffer.add(new Offered(task, task.bytes())));
         }
         oversized = false;
+        if (tasks.stream().anyMatch(this::answersDemand)) {
+            demandEnded();
+        }
         buffer.pushed(this);
+    }
+
+    private boolean answersDemand(ReceivedTask task) {
+        return task.head.getTakeId() != 0 && task.head.getTakeId() == takeId;
     }
 
     private final class Offered extends Arrival<StageTask> {
         private final Held held;
+        private final long arrivedNanos = System.nanoTime();
+        private final boolean taken;
 
         Offered(ReceivedTask task, long bytes) {
             super(PulledTasks.this, bytes > buffer.largestBytes() ? null : task, bytes);
             this.held = new Held(task.withoutContents());
+            this.taken =
+                    answersDemand(task)
+                            && !task.head.getConfirm()
+                            && arrivedNanos - demandedNanos < ANSWER_NANOS;
         }
 
         @Override
@@ -88,6 +119,10 @@ final class PulledTasks extends PullChannel {
 
         @Override
         protected CompletableFuture<Claim> begin(Duration lease) {
+            if (ahead && taken && System.nanoTime() - arrivedNanos < FRESH_NANOS && isOpen()) {
+                held.task.takenAhead();
+                return CompletableFuture.completedFuture(held);
+            }
             return held.take();
         }
 
@@ -114,6 +149,7 @@ final class PulledTasks extends PullChannel {
 
     private final class Held implements TaskClaim {
         private final ReceivedTask task;
+        private volatile @Nullable TaskTicket ticket;
 
         Held(ReceivedTask task) {
             this.task = task;
@@ -130,6 +166,10 @@ final class PulledTasks extends PullChannel {
         }
 
         void giveBack() {
+            TaskTicket named = ticket;
+            if (named != null) {
+                kept.take(named);
+            }
             if (!nodePulls) {
                 retire();
                 lane.loop().execute(session::drain);
@@ -140,7 +180,12 @@ final class PulledTasks extends PullChannel {
 
         @Override
         public @Nullable TaskTicket handOver() {
-            return task.handOver();
+            TaskTicket named = task.handOver();
+            ticket = named;
+            if (named != null) {
+                kept.keep(named, task.withoutLink(), !task.isAhead());
+            }
+            return named;
         }
 
         @Override

@@ -24,10 +24,12 @@ import org.jspecify.annotations.Nullable;
 /** Connects the channels of a stage to a puller. */
 final class PullingWorker implements StageChannels.Owner, TaskPuller {
     private static final long CLOSE_SECONDS = 10;
+    private static final Duration CONFIRM_TIME = Duration.ofSeconds(20);
 
     private final Lane lane;
     private final StageChannels channels;
     private final PullBuffer<StageTask> buffer;
+    private final KeptTasks kept;
     private final BiConsumer<AutoCloseable, Boolean> register;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -36,6 +38,7 @@ final class PullingWorker implements StageChannels.Owner, TaskPuller {
     private final Map<Integer, PulledTasks> sessions = new HashMap<>();
 
     private @Nullable HadronException refusal;
+    private volatile int waiting;
 
     PullingWorker(
             StageSettings settings,
@@ -45,6 +48,12 @@ final class PullingWorker implements StageChannels.Owner, TaskPuller {
         this.buffer = new PullBuffer<>(lane, settings.toString(), memory, PullBuffer.KEEP);
         buffer.workerIs(settings.name());
         this.register = register;
+        this.kept =
+                new KeptTasks(
+                        lane,
+                        ticket ->
+                                extend(ticket, Duration.ZERO, CONFIRM_TIME)
+                                        .exceptionally(failure -> null));
         this.channels = new StageChannels(settings, this);
     }
 
@@ -66,6 +75,32 @@ final class PullingWorker implements StageChannels.Owner, TaskPuller {
     }
 
     @Override
+    public CompletableFuture<List<Offer<StageTask>>> pullAfter(
+            Runnable verdicts, int max, Duration wait) {
+        if (!isOpen()) {
+            return pull(max, wait);
+        }
+        CompletableFuture<List<Offer<StageTask>>> pull = new CompletableFuture<>();
+        // Both reach their session before it sends, since it sends in a later step of the loop.
+        lane.loop()
+                .execute(() -> {
+                    buffer.pullAhead(max, wait, pull);
+                    verdicts.run();
+                });
+        return pull;
+    }
+
+    @Override
+    public int waiting() {
+        return waiting;
+    }
+
+    @Override
+    public void waiting(int tasks) {
+        waiting = tasks;
+    }
+
+    @Override
     public boolean isOpen() {
         return buffer.isOpen();
     }
@@ -79,7 +114,7 @@ final class PullingWorker implements StageChannels.Owner, TaskPuller {
                         () -> sessionOf(ticket),
                         outcome,
                         (task, answer) -> task.end(outcome, answer))
-                .start(patience)
+                .start(kept.take(ticket), patience)
                 .whenComplete((answer, failure) -> buffer.settled(ticket.idempotencyKey()))
                 .thenApply(answer -> new Settled(answer.task() == null, answer.noticesDropped()));
     }
@@ -93,9 +128,12 @@ final class PullingWorker implements StageChannels.Owner, TaskPuller {
                         () -> sessionOf(ticket),
                         null,
                         (task, answer) -> task.askForTime(time, answer))
-                .start(patience)
-                .thenApply(answer -> Objects.requireNonNull(answer.task()))
-                .thenApply(task -> new Extended(task.deadline(), task.cancelling()));
+                .start(kept.take(ticket), patience)
+                .thenApply(answer -> {
+                    ReceivedTask task = Objects.requireNonNull(answer.task());
+                    kept.keep(ticket, task, true);
+                    return new Extended(task.deadline(), task.cancelling());
+                });
     }
 
     private @Nullable StageSession sessionOf(TaskTicket ticket) {
@@ -119,7 +157,7 @@ final class PullingWorker implements StageChannels.Owner, TaskPuller {
     @Override
     public void opened(StageSession session, boolean nodePulls) {
         if (!session.isEnded()) {
-            PulledTasks tasks = new PulledTasks(session, buffer, nodePulls);
+            PulledTasks tasks = new PulledTasks(session, buffer, kept, nodePulls);
             sessions.put(session.partition, tasks);
             buffer.opened(tasks);
         }
@@ -151,6 +189,7 @@ final class PullingWorker implements StageChannels.Owner, TaskPuller {
     public void close() {
         if (closing.compareAndSet(false, true)) {
             buffer.end(null);
+            kept.confirmAll();
             channels.drain();
             channels.finish()
                     .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)

@@ -40,6 +40,7 @@ final class ReceivedTask extends DescribedTask {
     private long sinceNanos = System.nanoTime();
     private volatile boolean taken;
     private volatile boolean ended;
+    private volatile boolean ahead;
     private volatile boolean cancelling;
     private final AtomicLong deadlineMs = new AtomicLong();
 
@@ -104,6 +105,13 @@ final class ReceivedTask extends DescribedTask {
                 session, head, shape, TaskContents.only(OutputRecords.traceOf(root())));
     }
 
+    /** Returns this running task, with reports that stay on its session and fail with it. */
+    ReceivedTask withoutLink() {
+        ReceivedTask task = new ReceivedTask(session, head, shape, contents);
+        task.deadlineMs.set(deadlineMs.get());
+        return task;
+    }
+
     TaskName.Builder name() {
         TaskName.Builder name =
                 TaskName.newBuilder()
@@ -118,10 +126,11 @@ final class ReceivedTask extends DescribedTask {
     /** Implements {@link TaskClaim#handOver}, for a task {@link #withoutContents}. */
     @Nullable TaskTicket handOver() {
         TaskLink begun = link;
-        if (begun == null) {
+        if (begun != null) {
+            onLoop(begun::handOver, refusal -> {});
+        } else if (!ahead) {
             return null;
         }
-        onLoop(begun::handOver, refusal -> {});
         return new TaskTicket(
                 new TaskTicket.Stage(pipeline(), stage(), settings.name()),
                 new TaskTicket.Place(
@@ -151,6 +160,21 @@ final class ReceivedTask extends DescribedTask {
                     taken = refusal == null;
                     answer.accept(refusal);
                 });
+    }
+
+    /** Begins an attempt whose take the leader has committed by itself. */
+    void takenAhead() {
+        ahead = true;
+        taken = true;
+    }
+
+    boolean isAhead() {
+        return ahead;
+    }
+
+    /** Tells the leader that a task which it has taken ahead runs. */
+    void confirm(Consumer<@Nullable HadronException> answer) {
+        send(report(TaskReportKind.TASK_TAKE), answer);
     }
 
     /** From here on the leader may count the task as taken, so it must hear of its end. */
@@ -260,12 +284,17 @@ final class ReceivedTask extends DescribedTask {
                     e instanceof HadronException known
                             ? known.fault().message() + " [" + known.code() + "]"
                             : e.toString();
+            // A stale task without a link may have moved, and its caller resumes it.
+            boolean resumed = link == null && session.resumes();
             // The caller hears the cause once the stage is parked, since it may try again at once.
             send(
                     last(TaskReportKind.TASK_RETRY, reason).setUnusable(true),
                     refusal ->
                             answer.accept(
-                                    refusal != null && refusal.code() != ErrorCode.STALE_DELIVERY
+                                    refusal != null
+                                                    && (resumed
+                                                            || refusal.code()
+                                                                    != ErrorCode.STALE_DELIVERY)
                                             ? refusal
                                             : Calls.errorOf(e)));
             return;

@@ -40,6 +40,9 @@ final class StageChannels {
 
         default void ended(StageSession session) {}
 
+        /** Precedes {@link #run}, with the number of tasks that the partition has left. */
+        default void waiting(int tasks) {}
+
         /** The pipeline or the stage is missing. The channels go on trying. */
         default void refused(HadronException why) {}
     }

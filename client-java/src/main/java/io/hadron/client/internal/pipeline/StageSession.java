@@ -75,6 +75,10 @@ final class StageSession implements LeaderChannel.Session {
     private final Queue<Report> reports = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean flushQueued = new AtomicBoolean();
     private final CompletableFuture<Void> finished = new CompletableFuture<>();
+
+    /** The demand that leaves with the next reports, or alone if there are none. */
+    private @Nullable TaskReportRequest demand;
+
     private long channel;
     private int unanswered;
     private int inWindow;
@@ -210,6 +214,7 @@ final class StageSession implements LeaderChannel.Session {
                     new ReceivedTask(
                             this, head, shape, TaskContents.read(root, head, shape, payload)));
         }
+        worker.owner.waiting(push.getWaiting());
         worker.owner.run(this, tasks);
     }
 
@@ -222,12 +227,19 @@ final class StageSession implements LeaderChannel.Session {
     /** Queues a report. Any thread. */
     void report(Report report) {
         reports.add(report);
-        if (flushQueued.compareAndSet(false, true)) {
-            try {
+        if (!queueFlush()) {
+            report.answer.accept(Failures.of(ErrorCode.CANCELLED, "the client is closed"));
+        }
+    }
+
+    private boolean queueFlush() {
+        try {
+            if (flushQueued.compareAndSet(false, true)) {
                 connection.loop().execute(this::flush);
-            } catch (RejectedExecutionException e) {
-                report.answer.accept(Failures.of(ErrorCode.CANCELLED, "the client is closed"));
             }
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
         }
     }
 
@@ -235,6 +247,10 @@ final class StageSession implements LeaderChannel.Session {
         flushQueued.set(false);
         while (!reports.isEmpty() && (inWindow < WINDOW || isEnded())) {
             send(nextReports());
+        }
+        if (demand != null) {
+            tell(demand.toBuilder());
+            demand = null;
         }
         if (finishing && unanswered == 0 && reports.isEmpty()) {
             finished.complete(null);
@@ -278,6 +294,11 @@ final class StageSession implements LeaderChannel.Session {
         boolean afterOutputs = batch.get(0).afterOutputs;
         TaskReportRequest.Builder request =
                 TaskReportRequest.newBuilder().setChannel(channel).setAfterOutputs(afterOutputs);
+        // A large request may wait for memory at the node, and a later demand would pass it.
+        if (demand != null && batch.get(0).bytes() <= REQUEST_BYTES) {
+            request.mergeFrom(demand);
+            demand = null;
+        }
         List<ByteBuffer> payload = new ArrayList<>();
         for (Report report : batch) {
             request.addReports(report.header);
@@ -353,11 +374,18 @@ final class StageSession implements LeaderChannel.Session {
     }
 
     void drain() {
+        demand = null;
         tell(TaskReportRequest.newBuilder().setDrain(true));
     }
 
-    void demand(int tasks) {
-        tell(TaskReportRequest.newBuilder().setDemand(tasks));
+    void demand(int tasks, int takeId, boolean takeDue) {
+        demand =
+                TaskReportRequest.newBuilder()
+                        .setDemand(tasks)
+                        .setTakeId(takeId)
+                        .setTakeDue(takeDue)
+                        .build();
+        queueFlush();
     }
 
     /** Sends a request without reports. */

@@ -2,9 +2,11 @@ package io.hadron.client.internal.pipeline;
 
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
+import io.hadron.client.internal.pull.Offer;
 import io.hadron.client.internal.pull.Puller;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -23,6 +25,17 @@ public interface TaskPuller extends Puller<StageTask> {
 
     /** A running attempt. */
     record Extended(Instant deadline, boolean cancelling) {}
+
+    /**
+     * As {@link #pull}, in one request with some verdicts. Leaders may take tasks as they send
+     * them, so each claim must be {@link TaskClaim#handOver handed over} or released.
+     *
+     * @param verdicts calls {@link #settle} and {@link #extend}, and must not block
+     */
+    CompletableFuture<List<Offer<StageTask>>> pullAfter(Runnable verdicts, int max, Duration wait);
+
+    /** Returns how many tasks lacked a worker in the partition that has sent the last ones. */
+    int waiting();
 
     CompletableFuture<Settled> settle(TaskTicket ticket, StageOutcome outcome, Duration patience);
 

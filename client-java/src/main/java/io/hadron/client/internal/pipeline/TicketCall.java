@@ -59,11 +59,32 @@ final class TicketCall {
         this.verdict = verdict;
     }
 
-    /** Any thread. */
-    CompletableFuture<Answer> start(Duration patience) {
+    /**
+     * Any thread.
+     *
+     * @param kept the task as this process has last seen it; null = it must be resumed first
+     */
+    CompletableFuture<Answer> start(@Nullable ReceivedTask kept, Duration patience) {
         long endNanos = System.nanoTime() + patience.toNanos();
-        lane.loop().execute(() -> look(endNanos));
+        if (kept == null) {
+            lane.loop().execute(() -> look(endNanos));
+        } else {
+            verdict.send(kept, refusal -> answeredKept(kept, refusal, endNanos));
+        }
         return result;
+    }
+
+    private void answeredKept(ReceivedTask task, @Nullable HadronException refusal, long endNanos) {
+        if (refusal == null || StageSession.dropsOnlyNotices(refusal)) {
+            result.complete(new Answer(task, refusal != null));
+            return;
+        }
+        mayBeStored = task.session.cutOff(refusal);
+        if (mayBeStored || refusal.code() == ErrorCode.STALE_DELIVERY) {
+            look(endNanos);
+        } else {
+            fail(refusal);
+        }
     }
 
     private void look(long endNanos) {

@@ -26,6 +26,9 @@ public abstract class Arrival<T> implements Offer<T> {
     private boolean decided;
     SuspectTurns.@Nullable Turn turn;
 
+    /** Its pull accepts an attempt that the leader has begun. */
+    protected boolean ahead;
+
     /**
      * @param content null if the item is too large
      */

@@ -48,6 +48,11 @@ final class Demand {
         return channels.stream().anyMatch(PullChannel::isOpen);
     }
 
+    /** Returns whether a node may still send items. */
+    boolean isOpen() {
+        return channels.stream().anyMatch(channel -> channel.demanding);
+    }
+
     void passOver(PullChannel channel) {
         passedOver.add(channel);
     }

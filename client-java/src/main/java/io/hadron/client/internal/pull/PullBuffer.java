@@ -67,7 +67,7 @@ public final class PullBuffer<T> implements Puller<T> {
     private volatile Runnable leave = () -> {};
     private volatile @Nullable HadronException ended;
 
-    private record Pull<T>(int max, CompletableFuture<List<Offer<T>>> answer) {}
+    private record Pull<T>(int max, boolean ahead, CompletableFuture<List<Offer<T>>> answer) {}
 
     public PullBuffer(Lane lane, String name, ReadMemory memory, Duration keep) {
         this.lane = lane;
@@ -131,13 +131,20 @@ public final class PullBuffer<T> implements Puller<T> {
         if (why != null) {
             return CompletableFuture.failedFuture(why);
         }
-        Pull<T> pull = new Pull<>(Math.min(max, MAX_DEMAND), new CompletableFuture<>());
-        long waitMs = Math.max(SHORTEST_WAIT_MS, TimeUnit.MILLISECONDS.convert(wait));
-        lane.loop().execute(() -> enter(pull, waitMs));
+        Pull<T> pull = new Pull<>(Math.min(max, MAX_DEMAND), false, new CompletableFuture<>());
+        lane.loop().execute(() -> enter(pull, wait));
         return pull.answer;
     }
 
-    private void enter(Pull<T> pull, long waitMs) {
+    /**
+     * As {@link #pull}, on the event loop. Leaders may begin the attempts as they send the items.
+     */
+    public void pullAhead(int max, Duration wait, CompletableFuture<List<Offer<T>>> answer) {
+        enter(new Pull<>(Math.min(max, MAX_DEMAND), true, answer), wait);
+    }
+
+    private void enter(Pull<T> pull, Duration wait) {
+        long waitMs = Math.max(SHORTEST_WAIT_MS, TimeUnit.MILLISECONDS.convert(wait));
         Future<?> limit = lane.loop().schedule(() -> timeOut(pull), waitMs, TimeUnit.MILLISECONDS);
         pull.answer.whenComplete((offers, failure) -> {
             limit.cancel(false);
@@ -166,6 +173,16 @@ public final class PullBuffer<T> implements Puller<T> {
             arriving.put(channel, frameBytes);
         }
         return !channel.unpaid;
+    }
+
+    /** Returns whether all waiting pulls let leaders begin attempts. */
+    public boolean takesAhead() {
+        return !pulls.isEmpty() && pulls.stream().allMatch(Pull::ahead);
+    }
+
+    /** Returns whether a demand goes to one leader only, so that it brings no surplus. */
+    public boolean hasOneChannel() {
+        return demand.channels() == 1;
     }
 
     /** Sets the source of {@link #waitsFor}. */
@@ -295,7 +312,7 @@ public final class PullBuffer<T> implements Puller<T> {
     }
 
     private boolean expectsMore() {
-        return items.size() > 1 || busyUntilNanos - System.nanoTime() > 0;
+        return (items.size() > 1 || busyUntilNanos - System.nanoTime() > 0) && demand.isOpen();
     }
 
     private void gathered() {
@@ -314,6 +331,7 @@ public final class PullBuffer<T> implements Puller<T> {
         List<Offer<T>> offers = new ArrayList<>();
         for (Arrival<T> item : items) {
             if (offers.isEmpty() || !item.isTooLarge()) {
+                item.ahead = pull.ahead;
                 offers.add(item);
             }
             if (offers.size() == pull.max || item.isTooLarge()) {

@@ -26,6 +26,11 @@ public abstract class PullChannel {
     /** Replaces the number of items that the node may send. Runs on the event loop. */
     protected void demand(int items) {}
 
+    /** Notes that the node has ended the last demand by itself. Runs on the event loop. */
+    protected final void demandEnded() {
+        demanding = false;
+    }
+
     /** Ends a retired channel, so that a new one is opened. */
     protected void reopen() {}
 

@@ -35,6 +35,9 @@ final class Futures {
 
     /** Waits until all futures have ended in any way, or the time is over. */
     static void awaitAll(List<? extends CompletableFuture<?>> futures, Duration time) {
+        if (futures.stream().allMatch(CompletableFuture::isDone)) {
+            return;
+        }
         CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
                 .handle((_, _) -> true)
                 .completeOnTimeout(false, time.toMillis(), TimeUnit.MILLISECONDS)

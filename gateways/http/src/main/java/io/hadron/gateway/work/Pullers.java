@@ -126,6 +126,20 @@ final class Pullers implements AutoCloseable {
         return fresh;
     }
 
+    /** As {@link #acquire}, but returns null if that would wait. */
+    synchronized <T> @Nullable Shared<T> acquireIfOpen(Caller caller, Source<T, ?> source) {
+        Shared<?> known = open.get(new Key(caller.client(), source.name(), source.worker()));
+        @SuppressWarnings("unchecked") // the name of a source includes its kind
+        Shared<T> ready =
+                known != null && known.puller.isDone() && !known.hasEnded()
+                        ? (Shared<T>) known
+                        : null;
+        if (ready != null) {
+            ready.retain();
+        }
+        return ready;
+    }
+
     private void closeOldNames(HadronClient client) {
         long now = System.nanoTime();
         List<Map.Entry<Key, Shared<?>>> old =

@@ -4,6 +4,7 @@ import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.internal.pull.Claim;
 import io.hadron.client.internal.pull.Offer;
+import io.hadron.client.internal.pull.Puller;
 import io.hadron.control.share.Team;
 import io.hadron.gateway.route.ApiFailure;
 import io.hadron.gateway.route.Request;
@@ -58,7 +59,19 @@ final class Receive<T, R extends Received<R>> {
         this.lease = lease;
     }
 
+    /** Asks a puller for offers. */
+    interface Pull<T> {
+        CompletableFuture<List<Offer<T>>> from(Puller<T> puller, int max, Duration wait);
+    }
+
     List<R> await(int max, Duration wait) {
+        return await(max, wait, Puller::pull, () -> {});
+    }
+
+    /**
+     * @param beforeTake waits for all else that the answer needs, so that no attempt waits for it
+     */
+    List<R> await(int max, Duration wait, Pull<T> how, Runnable beforeTake) {
         long endNanos = System.nanoTime() + wait.toNanos();
         CompletableFuture<Void> gone = new CompletableFuture<>();
         request.exchange().onClose(() -> gone.complete(null));
@@ -68,8 +81,9 @@ final class Receive<T, R extends Received<R>> {
             }
         });
         while (true) {
-            List<Offer<T>> offers = pull(max, endNanos, gone);
+            List<Offer<T>> offers = pull(how, max, endNanos, gone);
             try {
+                beforeTake.run();
                 if (offers.isEmpty() || !request.exchange().isOpen()) {
                     Optional.ofNullable(puller.puller().waitsFor()).ifPresent(request::say);
                     return List.of();
@@ -85,10 +99,10 @@ final class Receive<T, R extends Received<R>> {
         }
     }
 
-    private List<Offer<T>> pull(int max, long endNanos, CompletableFuture<Void> gone) {
+    private List<Offer<T>> pull(Pull<T> how, int max, long endNanos, CompletableFuture<Void> gone) {
         try {
             Duration left = Duration.ofNanos(endNanos - System.nanoTime());
-            var pull = puller.puller().pull(Math.min(max, tickets.room(team)), left);
+            var pull = how.from(puller.puller(), Math.min(max, tickets.room(team)), left);
             var _ = gone.thenRun(() -> pull.complete(List.of()));
             return Futures.join(pull);
         } catch (HadronException e) {

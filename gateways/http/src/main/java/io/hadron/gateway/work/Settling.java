@@ -6,6 +6,7 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.TopicMessage;
+import io.hadron.client.internal.pipeline.TaskTicket;
 import io.hadron.gateway.route.ApiFailure;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settles the tickets of this node, and sends the others to their nodes, or to the leaders of their
@@ -36,7 +38,7 @@ final class Settling {
     private static final Duration FORWARD_TIME = Duration.ofSeconds(25);
 
     /** Lets a result that names the cause of a timeout arrive first. */
-    static final Duration SLACK = Duration.ofMillis(500);
+    private static final Duration SLACK = Duration.ofMillis(500);
 
     private final String node;
     private final Tickets tickets;
@@ -48,9 +50,54 @@ final class Settling {
         }
 
         SettleResult resultNow() {
-            return result.isDone()
-                    ? result.join()
-                    : SettleResult.unknown(ticket(), "the verdict was not confirmed in time");
+            String late = "the verdict was not confirmed in time";
+            if (!result.isDone()) {
+                result.complete(
+                        Tickets.nodeOf(ticket()) == null
+                                ? SettleResult.again(
+                                        ticket(), HadronException.Outcome.UNKNOWN, late)
+                                : SettleResult.unknown(ticket(), late));
+            }
+            return result.join();
+        }
+    }
+
+    /** The settlements of one request, on their way. */
+    static final class Started {
+        /** See {@link TaskSettlements#start}. */
+        final Runnable withPull;
+
+        private final List<Pending> all;
+        private final long endNanos;
+
+        private Started(List<Pending> all, Runnable withPull, Duration time) {
+            this.all = all;
+            this.withPull = withPull;
+            this.endNanos = System.nanoTime() + time.toNanos();
+        }
+
+        /**
+         * Completes at the first result that its worker must hear at once: a failure, or an
+         * extension.
+         */
+        CompletableFuture<Void> news() {
+            CompletableFuture<Void> news = new CompletableFuture<>();
+            for (Pending each : all) {
+                var _ =
+                        each.result.thenAccept(result -> {
+                            if (!result.result().equals("OK")
+                                    || each.settlement.verdict() instanceof Verdict.Extend) {
+                                news.complete(null);
+                            }
+                        });
+            }
+            return news;
+        }
+
+        /** Waits for one result for each settlement, in their order. */
+        List<SettleResult> results() {
+            withPull.run();
+            return Settling.results(all, Duration.ofNanos(endNanos - System.nanoTime()));
         }
     }
 
@@ -99,10 +146,16 @@ final class Settling {
     }
 
     /**
-     * Returns one result for each settlement, in their order. If it throws, nothing was settled.
+     * Starts to settle. If it throws, nothing was settled.
+     *
+     * @param next the stage of a pull that follows; null = none does
      */
-    List<SettleResult> anywhere(
-            String caller, List<Settlement> settlements, TaskSettlements tasks, Duration timeout) {
+    Started anywhere(
+            String caller,
+            List<Settlement> settlements,
+            TaskSettlements tasks,
+            Duration timeout,
+            TaskTicket.@Nullable Stage next) {
         List<Pending> all =
                 settlements.stream()
                         .map(each -> new Pending(each, new CompletableFuture<>()))
@@ -117,13 +170,13 @@ final class Settling {
             }
         }
         pack(kept).forEach(parcel -> forward(caller, parcel, time));
-        tasks.start(time);
+        Runnable withPull = tasks.start(time, next);
         for (Pending each : kept) {
             if (ownerOf(each).equals(node)) {
                 var _ = tickets.settle(caller, each.settlement).thenAccept(each.result::complete);
             }
         }
-        return results(all, time.plus(SLACK));
+        return new Started(all, withPull, time.plus(SLACK));
     }
 
     /** As {@link #anywhere}, for settlements that another node has forwarded. */

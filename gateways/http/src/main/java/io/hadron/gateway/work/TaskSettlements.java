@@ -1,6 +1,5 @@
 package io.hadron.gateway.work;
 
-import io.hadron.client.HadronException;
 import io.hadron.client.ReadMemory;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
@@ -14,9 +13,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The verdicts of one request on tickets that name their tasks. They go to the leaders over the
@@ -59,43 +60,59 @@ final class TaskSettlements {
         return true;
     }
 
-    /** Completes each result within this time. */
-    void start(Duration time) {
+    /**
+     * Sends the verdicts, without waiting.
+     *
+     * @param next the stage of a pull that follows; null = none does
+     * @return sends the verdicts that can share a request with that pull. It must be run, and acts
+     *     once
+     */
+    Runnable start(Duration time, TaskTicket.@Nullable Stage next) {
         long endNanos = System.nanoTime() + time.toNanos();
-        stages.forEach((stage, items) ->
-                Thread.startVirtualThread(() -> settleAll(stage, items, endNanos)));
-        for (List<Item> items : stages.values()) {
-            for (Item item : items) {
-                var _ =
-                        item.result.completeOnTimeout(
-                                SettleResult.again(
-                                        item.settlement.ticket(),
-                                        HadronException.Outcome.UNKNOWN,
-                                        "the verdict was not confirmed in time"),
-                                time.plus(Settling.SLACK.dividedBy(2)).toMillis(),
-                                TimeUnit.MILLISECONDS);
+        AtomicReference<@Nullable Runnable> shared = new AtomicReference<>();
+        stages.forEach((stage, items) -> {
+            Source<StageTask, Received.Task> source = Source.stage(stage, false, memory);
+            Pullers.Shared<StageTask> open = pullers.acquireIfOpen(caller, source);
+            if (open == null) {
+                Thread.startVirtualThread(() -> openAndSettle(source, items, endNanos));
+            } else if (stage.equals(next)) {
+                shared.set(() -> settleAll(open, items, endNanos));
+            } else {
+                settleAll(open, items, endNanos);
             }
+        });
+        return () -> Optional.ofNullable(shared.getAndSet(null)).ifPresent(Runnable::run);
+    }
+
+    private void openAndSettle(Source<StageTask, ?> source, List<Item> items, long endNanos) {
+        try {
+            settleAll(pullers.acquire(caller, source), items, endNanos);
+        } catch (RuntimeException e) {
+            items.forEach(item -> item.failed(e));
         }
     }
 
-    private void settleAll(TaskTicket.Stage stage, List<Item> items, long endNanos) {
+    private static void settleAll(
+            Pullers.Shared<StageTask> shared, List<Item> items, long endNanos) {
+        var _ =
+                CompletableFuture.allOf(
+                                items.stream()
+                                        .map(Item::result)
+                                        .toArray(CompletableFuture<?>[]::new))
+                        .thenRun(shared::release);
         try {
-            Pullers.Shared<StageTask> shared =
-                    pullers.acquire(caller, Source.stage(stage, false, memory));
-            try {
-                TaskPuller puller = (TaskPuller) shared.puller();
-                // Verdicts on one ticket keep their order, since each takes the task from the last.
-                Map<String, CompletableFuture<?>> latest = new HashMap<>();
-                for (Item item : items) {
-                    CompletableFuture<?> before = latest.put(item.settlement.ticket(), item.result);
-                    if (before != null) {
-                        before.join();
-                    }
-                    settle(puller, item, Duration.ofNanos(endNanos - System.nanoTime()));
+            TaskPuller puller = (TaskPuller) shared.puller();
+            // Verdicts on one ticket keep their order, since each takes the task from the last.
+            Map<String, CompletableFuture<?>> latest = new HashMap<>();
+            for (Item item : items) {
+                CompletableFuture<?> before = latest.put(item.settlement.ticket(), item.result);
+                Runnable send =
+                        () -> settle(puller, item, Duration.ofNanos(endNanos - System.nanoTime()));
+                if (before == null) {
+                    send.run();
+                } else {
+                    var _ = before.thenRunAsync(send, Thread::startVirtualThread);
                 }
-                latest.values().forEach(CompletableFuture::join);
-            } finally {
-                shared.release();
             }
         } catch (RuntimeException e) {
             items.forEach(item -> item.failed(e));
@@ -118,6 +135,8 @@ final class TaskSettlements {
             item.result.complete(
                     SettleResult.unsuitable(
                             item.settlement.ticket(), String.valueOf(e.getMessage())));
+        } catch (RuntimeException e) {
+            item.failed(e);
         }
     }
 

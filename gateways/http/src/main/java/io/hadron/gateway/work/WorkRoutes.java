@@ -1,6 +1,10 @@
 package io.hadron.gateway.work;
 
+import io.hadron.client.HadronException;
 import io.hadron.client.ReadMemory;
+import io.hadron.client.StageTask;
+import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.pipeline.TaskPuller;
 import io.hadron.client.internal.pipeline.TaskTicket;
 import io.hadron.gateway.caller.Callers;
 import io.hadron.gateway.records.ReadBuffers;
@@ -17,6 +21,8 @@ import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +51,15 @@ public final class WorkRoutes implements AutoCloseable {
                     "name",
                     "The worker's name in timelines and among the workers of the stage.",
                     WorkRoutes::workerName);
+
+    private static final Param<String> PIPELINE =
+            Param.text(
+                    "pipeline",
+                    "With stage: also receive tasks of this pipeline, given as namespace/name.");
+    private static final Param<String> STAGE =
+            Param.text(
+                    "stage",
+                    "The stage to receive from. The answer is then an object, and the other parameters are those of receive.");
 
     private final MemoryBudget budget;
     private final Pullers pullers = new Pullers();
@@ -82,11 +97,14 @@ public final class WorkRoutes implements AutoCloseable {
                         .command("topic reply")
                         .params(MAX, WAIT, LEASE, JSON_VALUES)
                         .answersList(Received.Request.class, this::requests),
-                Route.post("/settle", "Settles tickets of any node.")
+                Route.post(
+                                "/settle",
+                                "Settles tickets of any node, and can receive the next tasks.")
+                        .params(PIPELINE, STAGE, MAX, WAIT, JSON_VALUES, WORKER)
                         .listBody(
                                 SettleEntry.class,
                                 "An array of objects, each with a ticket and one of ack, outputs, reply, fail, retryAfter, later, unusable, reject and extend.")
-                        .answersList(SettleResult.class, this::settle));
+                        .answersOneOrList(SettleAnswer.class, SettleResult.class, this::settle));
     }
 
     private HttpAnswer<List<Received.Message>> messages(Request request) {
@@ -153,12 +171,82 @@ public final class WorkRoutes implements AutoCloseable {
         }
     }
 
-    private HttpAnswer<List<SettleResult>> settle(Request request) {
+    private HttpAnswer<Object> settle(Request request) {
+        TaskTicket.Stage next = nextStage(request);
+        int max = request.get(MAX);
+        Duration wait = request.get(WAIT);
+        Source<StageTask, Received.Task> source =
+                next == null ? null : Source.stage(next, request.get(JSON_VALUES), memory(request));
         List<Settlement> settlements = Settlement.parseAll(request.text(), request::charge);
         start();
         TaskSettlements tasks = new TaskSettlements(request.caller(), pullers, memory(request));
-        return HttpAnswer.json(
-                settling.anywhere(request.caller().id(), settlements, tasks, request.timeout()));
+        Settling.Started started =
+                settling.anywhere(
+                        request.caller().id(), settlements, tasks, request.timeout(), next);
+        if (source == null) {
+            return HttpAnswer.json(started.results());
+        }
+        try {
+            return HttpAnswer.json(receiveNext(request, source, started, max, wait));
+        } catch (RuntimeException e) {
+            if (settlements.isEmpty()) {
+                throw e;
+            }
+            // An error would say that nothing was settled.
+            request.say(
+                    "no tasks were received: "
+                            + (e instanceof HadronException known
+                                    ? known.fault().message()
+                                    : e.getMessage()));
+            return HttpAnswer.json(new SettleAnswer(started.results(), List.of(), 0));
+        } finally {
+            started.withPull.run();
+        }
+    }
+
+    private static TaskTicket.@Nullable Stage nextStage(Request request) {
+        String pipeline = request.find(PIPELINE);
+        String stage = request.find(STAGE);
+        if (pipeline != null && stage != null) {
+            ObjectRef ref = request.names().ref("Pipeline", pipeline);
+            return new TaskTicket.Stage(
+                    ref.namespace() + "/" + ref.name(),
+                    stage,
+                    Objects.requireNonNullElse(request.find(WORKER), ""));
+        }
+        if (Stream.<Param<?>>of(PIPELINE, STAGE, MAX, WAIT, JSON_VALUES, WORKER)
+                .anyMatch(request::has)) {
+            throw OperationFailure.usage(
+                    "a settle that receives needs both pipeline and stage",
+                    "Nothing was settled. Add a query such as pipeline=shop/fulfil&stage=charge.");
+        }
+        return null;
+    }
+
+    private SettleAnswer receiveNext(
+            Request request,
+            Source<StageTask, Received.Task> source,
+            Settling.Started started,
+            int max,
+            Duration wait) {
+        forwarded.awaitStart();
+        Pullers.Shared<StageTask> shared = pullers.acquire(request.caller(), source);
+        try {
+            TaskPuller puller = (TaskPuller) shared.puller();
+            Receive.Pull<StageTask> how =
+                    (_, most, left) -> {
+                        var pull = puller.pullAfter(started.withPull, most, left);
+                        var _ = started.news().thenRun(() -> pull.complete(List.of()));
+                        return pull;
+                    };
+            List<Received.Task> tasks =
+                    new Receive<>(request, source, shared, tickets, Duration.ZERO)
+                            .await(max, wait, how, started::results);
+            return new SettleAnswer(
+                    started.results(), tasks, tasks.isEmpty() ? 0 : puller.waiting());
+        } finally {
+            shared.release();
+        }
     }
 
     private synchronized void start() {
