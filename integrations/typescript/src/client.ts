@@ -193,7 +193,9 @@ export class Hadron {
     const { name = `${hostname().slice(0, 80)}-${process.pid}` } = options;
     const path = `/pipelines/${pathOf(pipeline)}/stages/${encodeURIComponent(stage)}`;
     const parse = (data: wire.ReceivedTask) => new Task(data, this.#stop.signal, this.#encoder);
-    return this.#add({ path, query: { name }, parse, handler }, options);
+    const names = { pipeline: decodeURIComponent(pathOf(pipeline)), stage };
+    const byDefault = options.concurrency === undefined;
+    return this.#add({ path, query: { name }, stage: names, byDefault, parse, handler }, options);
   }
 
   #add(source: Omit<Subscription, keyof HandlerOptions>, { concurrency = 1, renewForMs = 3_600_000 }: HandlerOptions) {

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { HadronError, InvalidError } from './errors.js';
-import { SILENCE_MS } from './node.js';
+import { type Node, SILENCE_MS } from './node.js';
 import { duration } from './records.js';
 import type { Transport } from './transport.js';
 import { Bell } from './waiting.js';
@@ -24,6 +24,9 @@ export class Lease {
   token?: string;
   verdict?: string;
   alone = false;
+  sending = false;
+  /** The verdict has had its one try with a poll. */
+  offered = false;
   /** The verdicts that replace a refused one, in order. An older node knows only the last. */
   fallbacks = ['fail'];
   refusal = '';
@@ -48,7 +51,7 @@ export class Lease {
 
 /**
  * Renews the leases of one worker, and delivers its verdicts. One request is under way, so verdicts gather into
- * batches, and none races with its own renewal.
+ * batches. A lease is in one request at a time.
  */
 export class Leases {
   readonly open = new Set<Lease>();
@@ -56,6 +59,8 @@ export class Leases {
   readonly #renewForMs: number;
   readonly #changed = new Bell();
   #closed = false;
+  #holding = false;
+  #wakesAt = Infinity;
 
   constructor(transport: Transport, renewForMs: number) {
     this.#transport = transport;
@@ -64,13 +69,47 @@ export class Leases {
 
   add(lease: Lease): void {
     this.open.add(lease);
-    this.#changed.ring();
+    if (lease.due < this.#wakesAt) this.#changed.ring();
   }
 
   settle(lease: Lease, verdict: string): void {
     lease.verdict ??= verdict;
+    if (!this.#holding || lease.lost) this.#offer(lease);
+  }
+
+  /** Keeps new verdicts for the next poll, at most until their leases are due for renewal. */
+  hold(holding: boolean): void {
+    this.#holding = holding;
+    if (holding) return;
+    for (const lease of this.open) if (lease.verdict && !lease.offered) this.#offer(lease);
+  }
+
+  #offer(lease: Lease): void {
+    lease.offered = true;
     lease.due = performance.now();
     this.#changed.ring();
+  }
+
+  /** Gives the kept verdicts to a poll. Those that it does not end are then sent as usual. */
+  async lend<T>(token: string, poll: (batch: Map<Lease, string>) => Promise<T>): Promise<T> {
+    const batch = new Map<Lease, string>();
+    let size = 0;
+    for (const lease of this.open) {
+      if (!lease.verdict || lease.offered || lease.sending || lease.token !== token) continue;
+      size += lease.verdict.length;
+      if (size > BATCH_CHARACTERS || batch.size === BATCH_ITEMS) break;
+      batch.set(lease, lease.verdict);
+      lease.sending = lease.offered = true;
+    }
+    this.hold(false);
+    try {
+      return await poll(batch);
+    } finally {
+      for (const lease of batch.keys()) {
+        lease.sending = false;
+        if (this.open.has(lease)) this.#offer(lease);
+      }
+    }
   }
 
   lose(lease: Lease, why: string): void {
@@ -88,9 +127,10 @@ export class Leases {
 
   async run(onSettled: () => void): Promise<void> {
     for (let failures = 0; !this.#closed; await nextTurn()) {
-      const waiting = [...this.open].filter((each) => each.verdict || !each.lost).sort((a, b) => a.due - b.due);
-      const [first] = waiting;
+      const waiting = [...this.open].filter((each) => !each.sending && (each.verdict || !each.lost));
+      const [first] = waiting.sort((a, b) => a.due - b.due);
       if (!first || first.due > performance.now()) {
+        this.#wakesAt = first?.due ?? Infinity;
         await this.#changed.wait(first && first.due - performance.now());
         continue;
       }
@@ -104,6 +144,7 @@ export class Leases {
         const pauseMs = error instanceof InvalidError ? 0 : this.#transport.pauseMs(error, ++failures);
         await sleep(pauseMs, undefined, { ref: false });
       }
+      for (const lease of batch.keys()) lease.sending = false;
       onSettled();
     }
   }
@@ -120,6 +161,7 @@ export class Leases {
       if (lease === first || (lease.token === first.token && !lease.alone && size + item.length <= BATCH_CHARACTERS)) {
         batch.set(lease, item);
         size += item.length;
+        lease.sending = true;
         lease.due = now + (lease.verdict ? 200 : Math.min(lease.lengthMs / 3, 1000));
       }
     }
@@ -128,9 +170,13 @@ export class Leases {
 
   async #send(batch: Map<Lease, string>, token: string): Promise<void> {
     const sentAt = performance.now();
-    const body = `[${[...batch.values()].join()}]`;
+    const body = bodyOf(batch);
     const { json, node } = await this.#transport.send<wire.SettleResult[]>({ path: '/settle', body }, token, 2);
-    const results = new Map(json.map((result) => [result.ticket, result]));
+    this.answered(batch, json, node, sentAt);
+  }
+
+  answered(batch: Map<Lease, string>, answers: wire.SettleResult[], node: Node, sentAt: number): void {
+    const results = new Map(answers.map((result) => [result.ticket, result]));
     for (const [lease, item] of batch) {
       const { result = 'UNKNOWN', message = '', cancelling = false, noticesDropped } = results.get(lease.ticket) ?? {};
       const why = `${result} ${message}`.trimEnd();
@@ -180,6 +226,10 @@ export class Leases {
     if (why) this.#transport.log.warn(`${lease.name} may come again, because its verdict was not confirmed: ${why}`);
     this.open.delete(lease);
   }
+}
+
+export function bodyOf(batch: Map<Lease, string>): string {
+  return `[${[...batch.values()].join()}]`;
 }
 
 export function reason(text: string): string {

@@ -64,7 +64,7 @@ export interface StartOptions {
 }
 
 export interface HandlerOptions {
-  /** The most handlers that run at a time. Default: 1. */
+  /** The most handlers that run at a time. Default: 1, and a stage then warns once if its tasks queue. */
   concurrency?: number;
   /** How long the lease of a running handler is renewed. Default: one hour. */
   renewForMs?: number;

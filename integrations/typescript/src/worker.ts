@@ -1,17 +1,26 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { inspect, types } from 'node:util';
 import { HadronError, Later, NotFoundError, Reject, Retry, UnavailableError } from './errors.js';
-import { Leases, reason } from './leases.js';
+import { bodyOf, Leases, reason } from './leases.js';
 import type { Request, Transport } from './transport.js';
 import { Bell } from './waiting.js';
+import type * as wire from './wire.js';
 import type { Message, Task } from './work.js';
 
 /** The time for which all handlers may run on without their leases. Until then a late result still counts. */
 const LONGEST_HANG_MS = 600_000;
+/** A worker only receives for this time, after a node has refused to settle and receive at once. */
+const OLD_NODE_MS = 60_000;
+/** So many tasks in a row must leave others waiting before the worker warns of its default concurrency. */
+const QUEUED_TASKS = 10;
 
 export interface Subscription<Data = unknown, Work = Message | Task> extends Request {
   concurrency: number;
   renewForMs: number;
+  /** The parameters with which `/settle` receives the next tasks. */
+  stage?: { pipeline: string; stage: string };
+  /** The user has not chosen the concurrency. */
+  byDefault?: boolean;
   parse(this: void, data: Data): Work;
   handler(this: void, work: Work): unknown;
 }
@@ -29,6 +38,8 @@ export class Worker {
   #ableAt = performance.now();
   #stopping = false;
   #closed = false;
+  #plainUntil = 0;
+  #queued = 0;
 
   constructor(transport: Transport, subscription: Subscription) {
     this.leases = new Leases(transport, subscription.renewForMs);
@@ -41,6 +52,7 @@ export class Worker {
     this.leases.run(() => this.#freed.ring()).catch(onFailure);
     this.receiving = this.#receive().catch(onFailure);
     await this.receiving;
+    this.leases.hold(false);
     while (this.leases.open.size > 0 && !this.#closed) await this.#freed.wait();
   }
 
@@ -97,6 +109,8 @@ export class Worker {
       // Work is received only for free handlers, and only while few verdicts are unconfirmed.
       const room = Math.min(concurrency - this.#running, 2 * concurrency - this.leases.open.size, 1000);
       if (room === 0 || performance.now() < resumeAt) {
+        // The verdict of a busy handler makes room for a poll. No other verdict does.
+        if (this.#running < concurrency) this.leases.hold(false);
         await this.#freed.wait(room === 0 ? Infinity : resumeAt - performance.now());
         continue;
       }
@@ -121,11 +135,15 @@ export class Worker {
   }
 
   async #poll(max: number): Promise<void> {
-    const { path, query, parse } = this.#subscription;
+    const { path, query, parse, stage } = this.#subscription;
     // A poll is short, so that a stop can wait for it. Breaking it off could lose an answer, and with it attempts.
     const request = { path: `${path}/receive`, query: { ...query, max, wait: '1s' }, body: '' };
     const token = await this.#transport.token();
-    const received = (await this.#transport.send<unknown[]>(request, token, 3)).json.map(parse);
+    const items =
+      stage && performance.now() >= this.#plainUntil
+        ? await this.#exchange({ ...stage, ...request.query }, token)
+        : (await this.#transport.send<unknown[]>(request, token, 3)).json;
+    const received = items.map(parse);
     for (const { lease } of received) {
       lease.token = token;
       this.leases.add(lease);
@@ -134,11 +152,40 @@ export class Worker {
     for (const work of received) {
       if (performance.now() - pausedAt > 200) {
         // The handlers compute without a break. Verdicts and renewals must get through between them.
+        this.leases.hold(false);
         await sleep(20);
         pausedAt = performance.now();
       }
       if (!this.#closed) void this.#handle(work);
     }
+  }
+
+  /** Sends the kept verdicts, and receives tasks with the same request. */
+  async #exchange(query: Request['query'], token: string): Promise<unknown[]> {
+    const { tasks, waiting } = await this.leases.lend(token, async (batch) => {
+      const sentAt = performance.now();
+      try {
+        const request = { path: '/settle', query, body: bodyOf(batch) };
+        const { json, node } = await this.#transport.send<wire.SettleAnswer>(request, token, 3);
+        if (Array.isArray(json)) throw new UnavailableError('FOREIGN_ANSWER', `${node.url} gave no results`, 'UNKNOWN');
+        this.leases.answered(batch, json.results, node, sentAt);
+        return json;
+      } catch (error) {
+        if (!(error instanceof HadronError) || error.status !== 400) throw error;
+        // With verdicts, one of them may be the cause.
+        if (batch.size === 0) this.#plainUntil = performance.now() + OLD_NODE_MS;
+        return { tasks: [], waiting: 0 };
+      }
+    });
+    this.leases.hold(tasks.length > 0);
+    const { path, byDefault } = this.#subscription;
+    if (byDefault && this.#queued < QUEUED_TASKS) {
+      this.#queued = waiting > 0 ? this.#queued + 1 : 0;
+      if (this.#queued === QUEUED_TASKS) {
+        this.#transport.log.warn(`${path}: tasks are queuing, and the handler runs one at a time; set its concurrency`);
+      }
+    }
+    return tasks;
   }
 
   async #handle(work: Message | Task): Promise<void> {

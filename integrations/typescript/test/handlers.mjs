@@ -34,7 +34,7 @@ async function handle(work) {
 }
 
 const app = new Hadron(undefined, { timeoutMs: 120_000 });
-const options = { concurrency, renewForMs: 1000 * renewFor };
+const options = { concurrency: concurrency ?? undefined, renewForMs: 1000 * renewFor };
 if (kind === 'stage') app.stage(`${namespace}/flow`, 'step', handle, options);
 else app.consume(`${namespace}/readers`, handle, { leaseMs: 1000 * lease, ...options });
 try {

@@ -11,7 +11,7 @@ from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 from typing import Any, Literal, ParamSpec, Self, TypeAlias, TypeVar
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 from . import wire
 from ._errors import InvalidError
@@ -238,17 +238,27 @@ class Hadron:
         return register
 
     def stage(
-        self, pipeline: str, stage: str, *, concurrency: int = 1, renew_for: float = 3600, name: str | None = None
+        self,
+        pipeline: str,
+        stage: str,
+        *,
+        concurrency: int | None = None,
+        renew_for: float = 3600,
+        name: str | None = None,
     ) -> Callable[[TaskHandler], TaskHandler]:
         """Registers a plain or `async` handler for a stage. It returns its outputs by name.
 
         The stage's `timeout` is extended while the handler runs, for up to `renew_for`. Timelines show the `name`.
+        Without a `concurrency`, it runs one task at a time, and warns once if tasks queue.
         """
         path = f"/pipelines/{_path(pipeline)}/stages/{quote(stage, safe='')}"
         query = {"name": name or f"{socket.gethostname()[:80]}-{os.getpid()}"}
+        names = {"pipeline": unquote(_path(pipeline)), "stage": stage}
+        parse = functools.partial(Task, dump=self._dump)
+        most = 1 if concurrency is None else concurrency
 
         def register(handler: TaskHandler) -> TaskHandler:
-            self._add(Subscription(path, query, lambda data: Task(data, self._dump), handler, concurrency, renew_for))
+            self._add(Subscription(path, query, parse, handler, most, renew_for, names, by_default=concurrency is None))
             return handler
 
         return register

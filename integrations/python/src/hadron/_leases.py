@@ -1,13 +1,15 @@
 """Keeps the attempts of one worker: renews their leases, and delivers their verdicts."""
 
+import math
 import threading
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 
 from . import wire
 from ._errors import HadronError, InvalidError
 from ._json import to_json
-from ._node import SILENCE
+from ._node import SILENCE, Node
 from ._records import duration
 from ._transport import Request, Transport, log
 
@@ -34,6 +36,9 @@ class Lease:
         """A ticket works only for its caller, and a rotated token may be another caller."""
         self.verdict: bytes | None = None
         self.alone = False
+        self.sending = False
+        self.offered = False
+        """The verdict has had its one try with a poll."""
         self.fallbacks = ["fail"]
         """The verdicts that replace a refused one, in order. An older node knows only the last."""
         self.refusal = ""
@@ -53,7 +58,7 @@ class Lease:
 
 
 class Leases:
-    """Has one request under way, so verdicts gather into batches, and none races with its own renewal."""
+    """Has one request under way, so verdicts gather into batches. A lease is in one request at a time."""
 
     def __init__(self, transport: Transport, renew_for: float, on_settled: Callable[[], None]) -> None:
         self._transport = transport
@@ -62,6 +67,8 @@ class Leases:
         self._open: set[Lease] = set()
         self._changed = threading.Condition()
         self._closed = False
+        self._holding = False
+        self._wakes_at = math.inf
 
     def __len__(self) -> int:
         return len(self._open)
@@ -73,13 +80,51 @@ class Leases:
     def add(self, leases: list[Lease]) -> None:
         with self._changed:
             self._open.update(leases)
+            self._wake_for(leases)
+
+    def _wake_for(self, leases: Iterable[Lease]) -> None:
+        if any(lease.due < self._wakes_at for lease in leases):
             self._changed.notify()
 
     def settle(self, lease: Lease, verdict: bytes) -> None:
         with self._changed:
             if lease.verdict is None:
-                lease.verdict, lease.due = verdict, time.monotonic()
-                self._changed.notify()
+                lease.verdict = verdict
+                if not self._holding or lease.lost:
+                    self._offer([lease])
+
+    def hold(self, holding: bool) -> None:
+        """Keeps new verdicts for the next poll, at most until their leases are due for renewal."""
+        with self._changed:
+            self._holding = holding
+            if not holding:
+                self._offer([lease for lease in self._open if lease.verdict and not lease.offered])
+
+    def _offer(self, leases: list[Lease]) -> None:
+        for lease in leases:
+            lease.offered, lease.due = True, time.monotonic()
+        self._wake_for(leases)
+
+    @contextmanager
+    def lend(self, token: str) -> Iterator[dict[Lease, bytes]]:
+        """Gives the kept verdicts to a poll. Those that it does not end are then sent as usual."""
+        batch: dict[Lease, bytes] = {}
+        size = 0
+        with self._changed:
+            for lease in self._open:
+                if lease.verdict and not lease.offered and not lease.sending and lease.token == token:
+                    size += len(lease.verdict)
+                    if size <= _BATCH_BYTES and len(batch) < _BATCH_ITEMS:
+                        batch[lease] = lease.verdict
+                        lease.sending = lease.offered = True
+            self.hold(False)
+        try:
+            yield batch
+        finally:
+            with self._changed:
+                for lease in batch:
+                    lease.sending = False
+                self._offer([lease for lease in batch if lease in self._open])
 
     def close(self) -> None:
         with self._changed:
@@ -107,15 +152,19 @@ class Leases:
                         self._end(lease, error.message)
                 failures += 1
                 time.sleep(self._transport.pause(error, failures))
+            for lease in batch:
+                lease.sending = False
             self._on_settled()
 
     def _await_batch(self) -> dict[Lease, bytes]:
         with self._changed:
             while not self._closed:
-                waiting = sorted((each for each in self._open if each.verdict or not each.lost), key=lambda x: x.due)
+                waiting = [each for each in self._open if not each.sending and (each.verdict or not each.lost)]
+                waiting.sort(key=lambda each: each.due)
                 now = time.monotonic()
                 if waiting and waiting[0].due <= now:
                     return self._batch(waiting, now)
+                self._wakes_at = waiting[0].due if waiting else math.inf
                 self._changed.wait(waiting[0].due - now if waiting else None)
             return {}
 
@@ -131,20 +180,24 @@ class Leases:
             if not batch or (lease.token == first.token and not lease.alone and size + len(item) <= _BATCH_BYTES):
                 batch[lease] = item
                 size += len(item)
+                lease.sending = True
                 lease.due = now + (0.2 if lease.verdict else min(lease.length / 3, 1))
         return batch
 
     def _send(self, batch: dict[Lease, bytes]) -> None:
         sent_at = time.monotonic()
-        request = Request("/settle", {}, b"[" + b",".join(batch.values()) + b"]", timeout=2)
+        request = Request("/settle", {}, body_of(batch), timeout=2)
         answer = self._transport.send(request, next(iter(batch)).token or self._transport.token())
-        results: dict[str, wire.SettleResult] = {result["ticket"]: result for result in answer.json}
+        self.answered(batch, answer.json, answer.node, sent_at)
+
+    def answered(self, batch: dict[Lease, bytes], answers: list[wire.SettleResult], node: Node, sent_at: float) -> None:
+        results = {result["ticket"]: result for result in answers}
         for lease, item in batch.items():
             result = results.get(lease.ticket) or wire.SettleResult(ticket=lease.ticket, result="UNKNOWN")
             code = result["result"]
             why = f"{code} {result.get('message', '')}".rstrip()
             if code in ("UNAVAILABLE", "UNKNOWN"):
-                answer.node.failed()
+                node.failed()
                 self._transport.warn(code, f"verdicts and renewals wait: {why}")
             elif code == "INVALID_REQUEST":
                 self._refused(lease, item, why)
@@ -175,6 +228,10 @@ class Leases:
             log.warning("%s may come again, because its verdict was not confirmed: %s", lease.name, problem)
         with self._changed:
             self._open.remove(lease)
+
+
+def body_of(batch: dict[Lease, bytes]) -> bytes:
+    return b"[" + b",".join(batch.values()) + b"]"
 
 
 def reason(text: str) -> str:

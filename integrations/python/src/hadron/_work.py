@@ -29,7 +29,7 @@ class Work:
 
     @property
     def stopping(self) -> bool:
-        """Whether the worker shuts down. A long handler should then end soon, for instance with `Later`."""
+        """True while the worker shuts down. A long handler should then end soon, for instance with `Later`."""
         return self._stopping()
 
     def _verdict(self, result: object) -> dict[str, object]:

@@ -12,8 +12,9 @@ from dataclasses import dataclass
 from queue import SimpleQueue
 from typing import Any
 
+from . import wire
 from ._errors import HadronError, Later, NotFoundError, Outcome, Reject, Retry, UnavailableError
-from ._leases import Leases, reason
+from ._leases import Leases, body_of, reason
 from ._node import SILENCE
 from ._transport import Request, Transport, log
 from ._work import Work
@@ -22,6 +23,10 @@ _LONGEST_BLOCK = 30
 """Seconds for which the event loop of a live worker may stand still."""
 _LONGEST_HANG = 600
 """Seconds for which all handlers may run on without their leases. Until then a late result still counts."""
+_OLD_NODE = 60
+"""Seconds for which a worker only receives, after a node has refused to settle and receive at once."""
+_QUEUED_TASKS = 10
+"""So many tasks in a row must leave others waiting before the worker warns of its default concurrency."""
 
 
 @dataclass(frozen=True)
@@ -32,6 +37,10 @@ class Subscription:
     handler: Callable[[Any], object]
     concurrency: int
     renew_for: float
+    stage: Mapping[str, str] | None = None
+    """The parameters with which `/settle` receives the next tasks."""
+    by_default: bool = False
+    """The user has not chosen the concurrency."""
 
     def __post_init__(self) -> None:
         if not isinstance(self.concurrency, int) or self.concurrency < 1 or not self.renew_for >= 0:
@@ -52,6 +61,8 @@ class Worker:
         self._freed = threading.Condition()
         self._running = 0
         self._closed = False
+        self._plain_until = 0.0
+        self._queued = 0
         self._watched = time.monotonic()
 
     def start(self) -> None:
@@ -126,12 +137,21 @@ class Worker:
         return False
 
     def _receive(self) -> None:
+        try:
+            self._poll_until_stop()
+        finally:
+            self.leases.hold(False)
+
+    def _poll_until_stop(self) -> None:
         failures = refusals = 0
         served = False
         bearable_until = resume_at = time.monotonic()
         while not self._stopping() and not self._closed:
             with self._freed:
                 if time.monotonic() < resume_at or not self._room() or self._is_blocked():
+                    # The verdict of a busy handler makes room for a poll. No other verdict does.
+                    if self._running < self._subscription.concurrency:
+                        self.leases.hold(False)
                     self._freed.wait(0.05)
                     continue
                 # Quick handlers end together, and one request then serves them all.
@@ -157,8 +177,11 @@ class Worker:
         # A poll is short, so that a stop can wait for it. Breaking it off could lose an answer, and with it attempts.
         query = {**self._subscription.query, "max": min(self._room(), 1000), "wait": "1s"}
         token = self._transport.token()
-        answer = self._transport.send(Request(f"{self._subscription.path}/receive", query, timeout=3), token)
-        received = [self._subscription.parse(item) for item in answer.json]
+        if self._subscription.stage and time.monotonic() >= self._plain_until:
+            items = self._exchange({**self._subscription.stage, **query}, token)
+        else:
+            items = self._transport.send(Request(f"{self._subscription.path}/receive", query, timeout=3), token).json
+        received = [self._subscription.parse(item) for item in items]
         for work in received:
             work._lease.token = token
             work._stopping = self._stopping
@@ -167,6 +190,31 @@ class Worker:
             self._running += len(received)
         for work in received:
             self._queue.put(work)
+
+    def _exchange(self, query: Mapping[str, object], token: str) -> list[wire.ReceivedTask]:
+        """Sends the kept verdicts, and receives tasks with the same request."""
+        with self.leases.lend(token) as batch:
+            sent_at = time.monotonic()
+            try:
+                answer = self._transport.send(Request("/settle", query, body_of(batch), timeout=3), token)
+            except HadronError as error:
+                if error.status != 400:
+                    raise
+                # With verdicts, one of them may be the cause.
+                if not batch:
+                    self._plain_until = time.monotonic() + _OLD_NODE
+                return []
+            if isinstance(answer.json, list):
+                raise UnavailableError("FOREIGN_ANSWER", f"{answer.node.url} gave no results", Outcome.UNKNOWN)
+            settled: wire.SettleAnswer = answer.json
+            self.leases.answered(batch, settled["results"], answer.node, sent_at)
+        self.leases.hold(bool(settled["tasks"]))
+        if self._subscription.by_default and self._queued < _QUEUED_TASKS:
+            self._queued = self._queued + 1 if settled["waiting"] else 0
+            if self._queued == _QUEUED_TASKS:
+                text = "%s: tasks are queuing, and the handler runs one at a time; set its concurrency"
+                log.warning(text, self._subscription.path)
+        return settled["tasks"]
 
     def _handle(self) -> None:
         while (work := self._queue.get()) and not self._closed:

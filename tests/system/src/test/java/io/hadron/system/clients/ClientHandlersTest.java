@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
@@ -113,6 +114,32 @@ class ClientHandlersTest {
             assertTimeline(scene, 4, "PARKED", "the result has more than the 4 MiB");
             assertTimeline(scene, 5, "PARKED");
             assertTimeline(scene, 6, "PARKED");
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> aResultAsksForTheNextTaskAndAQueueBehindTheDefaultIsReported() {
+        return all(scene -> {
+            Relay relay = scene.relay();
+            String[] values =
+                    IntStream.range(0, 15).mapToObj(i -> "fine" + i).toArray(String[]::new);
+            worker(scene, "{\"concurrency\":null}", values).await("set its concurrency");
+            assertOutputs(scene, values);
+            assertThat(relay.calls("outputs"))
+                    .anyMatch(call -> call.reply().body().contains("idempotencyKey"));
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> anOlderNodeGetsVerdictsAndReceivesApart() {
+        return all(scene -> {
+            Relay relay = scene.relay();
+            for (int i = 0; i < 100; i++) {
+                relay.once("stage=step", _ -> Reply.error(400, "USAGE", "DEFINITE", ""));
+            }
+            worker(scene, "{}", "fine", "also fine");
+            assertOutputs(scene, "fine", "also fine");
+            assertThat(relay.calls("stage=step")).hasSizeLessThan(5);
         });
     }
 
@@ -270,7 +297,7 @@ class ClientHandlersTest {
             var started = new CompletableFuture<Program>();
             scene.relay()
                     .once(
-                            "/receive",
+                            "wait=1s",
                             node -> {
                                 Reply reply = node.call();
                                 while (!reply.body().contains("ticket")) {
@@ -339,8 +366,8 @@ class ClientHandlersTest {
     Stream<DynamicTest> aWorkerWaitsForAPromotionAndPassesALargeTask() {
         return all(scene -> {
             Relay relay = scene.relay();
-            relay.once("/receive", _ -> Reply.error(409, "READ_ONLY_MIRROR", "DEFINITE", ""));
-            relay.once("/receive", _ -> Reply.error(413, "TOO_LARGE", "DEFINITE", ""));
+            relay.once("wait=1s", _ -> Reply.error(409, "READ_ONLY_MIRROR", "DEFINITE", ""));
+            relay.once("wait=1s", _ -> Reply.error(413, "TOO_LARGE", "DEFINITE", ""));
             worker(scene, "{}", "fine").await("begun fine");
         });
     }
