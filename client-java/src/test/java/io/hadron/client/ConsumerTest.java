@@ -8,6 +8,7 @@ import io.hadron.client.fake.FakeBroker;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.frame.Method;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -85,6 +86,50 @@ class ConsumerTest {
             await().until(() -> broker.acked("shop/orders", "billing") == 1_000);
         }
         assertThat(errors).isEmpty();
+    }
+
+    @Test
+    void aPollWaitsOnceForTheReportsOfAllItsPartitions() {
+        int partitions = 100;
+        broker.stream("shop/wide", partitions).group("shop/wide", "billing").confirmation =
+                CompletableFuture.completedFuture(null);
+        AtomicInteger buffered = new AtomicInteger();
+        Interceptor counter =
+                new Interceptor() {
+                    @Override
+                    public void received(String stream, int messages) {
+                        buffered.addAndGet(messages);
+                    }
+                };
+        try (HadronClient counted =
+                        HadronClient.builder(broker.url()).intercept(counter).connect();
+                Consumer consumer =
+                        counted.subscription("shop/wide")
+                                .group("billing")
+                                .maxInFlight(1_000)
+                                .open();
+                Publisher publisher = client.publisher("shop/wide")) {
+            // On a busy machine, a round may also wait for locks and confirmations.
+            await().until(() -> {
+                for (int i = 0; i < partitions; i++) {
+                    publisher.publishAsync(Event.record(null, "v").partition(i));
+                }
+                await().until(() -> buffered.compareAndSet(partitions, 0));
+                int reports = broker.settleRequests.get();
+                long before = waitsOfThisThread();
+                DeliveryBatch batch = consumer.pollBatch(1_000, SOON);
+                long waits = waitsOfThisThread() - before;
+                await().until(() -> broker.settleRequests.get() >= reports + partitions - 1);
+                batch.ackAll();
+                return batch.deliveries().size() == partitions && waits <= 3;
+            });
+        }
+    }
+
+    private static long waitsOfThisThread() {
+        return ManagementFactory.getThreadMXBean()
+                .getThreadInfo(Thread.currentThread().getId())
+                .getWaitedCount();
     }
 
     @Test

@@ -14,7 +14,10 @@ import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.wire.Delivery;
 import io.hadron.proto.wire.Subscribed;
 import io.hadron.proto.wire.Verdict;
+import io.netty.channel.EventLoop;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -170,10 +173,23 @@ final class DeliverySession implements PartitionChannel.LeaderSession {
      * Sends the notes of {@link #take}. The application may process the messages when this method
      * returns. Any thread.
      */
-    void reportTakes() {
-        if (reportsTakes && isOpen() && !takeReports.send()) {
-            settlements.sendSoon();
+    static void reportTakes(Collection<DeliverySession> sessions) {
+        List<TakeReports> due = new ArrayList<>();
+        for (DeliverySession session : sessions) {
+            if (!session.reportsTakes || !session.isOpen()) {
+                continue;
+            }
+            if (session.takeReports.isDue()) {
+                due.add(session.takeReports);
+            } else {
+                session.settlements.sendSoon();
+            }
         }
+        TakeReports.send(due);
+    }
+
+    EventLoop loop() {
+        return connection.loop();
     }
 
     /**

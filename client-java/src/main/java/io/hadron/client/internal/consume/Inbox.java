@@ -38,7 +38,7 @@ final class Inbox extends PushInbox<Push, GroupDelivery> {
         try {
             if (ended == null) {
                 pushes.addLast(push);
-                wake(push.messages());
+                wakeAfterRead(push.session().loop(), push.messages());
             } else if (leaving) {
                 push.giveBack();
             }

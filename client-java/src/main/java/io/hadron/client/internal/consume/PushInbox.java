@@ -3,6 +3,7 @@ package io.hadron.client.internal.consume;
 import io.hadron.client.HadronException;
 import io.hadron.proto.batch.BatchCodec;
 import java.util.ArrayDeque;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,11 @@ abstract class PushInbox<P, M> {
     final BatchCodec codec = new BatchCodec();
     @Nullable HadronException ended;
     private final Condition changed = lock.newCondition();
+    private final Runnable wakeForArrived = this::wakeForArrived;
     private int waiters;
+
+    /** Messages whose wake is queued on the event loop. */
+    private long arrived;
 
     /** Returns the next message or null, under the lock. Throws once the inbox has ended. */
     abstract @Nullable M poll();
@@ -34,6 +39,29 @@ abstract class PushInbox<P, M> {
     final void wake(int messages) {
         for (int i = Math.min(messages, waiters); i > 0; i--) {
             changed.signal();
+        }
+    }
+
+    /**
+     * As {@link #wake}, after the event loop has read all that has arrived. A thread that woke for
+     * each push would take the messages of many partitions one by one.
+     */
+    final void wakeAfterRead(Executor loop, int messages) {
+        if (waiters > 0) {
+            if (arrived == 0) {
+                loop.execute(wakeForArrived);
+            }
+            arrived += messages;
+        }
+    }
+
+    private void wakeForArrived() {
+        lock.lock();
+        try {
+            wake((int) Math.min(arrived, Integer.MAX_VALUE));
+            arrived = 0;
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -80,7 +80,8 @@ final class ReadInbox extends PushInbox<ReadPush, ReceivedMessage> {
                 int index = push.session().index();
                 committedEnds[index] = Math.max(committedEnds[index], push.committedEnd());
                 pushes.addLast(push);
-                wake(Integer.MAX_VALUE); // the records are not counted before they are decoded
+                // The records are not counted before they are decoded.
+                wakeAfterRead(push.session().loop(), Integer.MAX_VALUE);
             }
         } finally {
             lock.unlock();

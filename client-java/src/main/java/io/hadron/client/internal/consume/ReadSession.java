@@ -7,6 +7,7 @@ import io.hadron.client.internal.net.Frame;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchFormatException;
 import io.hadron.proto.frame.FrameException;
+import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,6 +44,10 @@ final class ReadSession implements PartitionChannel.LeaderSession {
     /** Any thread. */
     boolean isOpen() {
         return open;
+    }
+
+    EventLoop loop() {
+        return connection.loop();
     }
 
     /** Any thread. */

@@ -6,13 +6,11 @@ import io.hadron.client.internal.net.Frame;
 import io.hadron.client.internal.net.ReplyHandler;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.SettleRequest;
+import io.netty.channel.EventLoop;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reports to the group which messages the application is about to process. The application waits
@@ -36,7 +34,6 @@ final class TakeReports {
 
     private final Connection connection;
     private final SettleQueue queue;
-    private final AtomicReference<@Nullable CompletableFuture<Void>> next = new AtomicReference<>();
     private volatile long sentNanos = System.nanoTime() - GAP_NANOS;
     private volatile long channel;
 
@@ -49,51 +46,45 @@ final class TakeReports {
         channel = id;
     }
 
+    /** Returns false if the last request left less than 1 ms ago. Any thread. */
+    boolean isDue() {
+        return connection.loop().inEventLoop() || System.nanoTime() - sentNanos >= GAP_NANOS;
+    }
+
     /**
-     * Sends the queued reports and waits until they have left. Any thread.
+     * Sends the queued reports of all these partitions, and waits until they have left. They share
+     * one hand-over to the event loop, and one write to each node. Any thread.
      *
-     * @return false if the last request was sent less than 1 ms ago, so that the caller must send
-     *     the reports later
+     * @param partitions of one consumer, whose connections have the same event loop
      */
-    boolean send() {
-        if (connection.loop().inEventLoop()) {
-            sendNow();
-            return true;
+    static void send(List<TakeReports> partitions) {
+        if (partitions.isEmpty()) {
+            return;
         }
-        CompletableFuture<Void> sent = next.get();
-        if (sent == null) {
-            if (System.nanoTime() - sentNanos < GAP_NANOS) {
-                return false;
-            }
-            CompletableFuture<Void> mine = new CompletableFuture<>();
-            sent = next.compareAndExchange(null, mine);
-            if (sent == null) {
-                sent = mine;
-                connection.loop().execute(this::sendNow);
-            }
+        EventLoop loop = partitions.get(0).connection.loop();
+        if (loop.inEventLoop()) {
+            partitions.forEach(TakeReports::sendNow);
+            return;
         }
+        CountDownLatch left = new CountDownLatch(1);
+        loop.execute(() -> {
+            partitions.forEach(TakeReports::sendNow);
+            // The connections have queued their flushes ahead of this task.
+            loop.execute(left::countDown);
+        });
         try {
-            sent.get(MOST_MS, TimeUnit.MILLISECONDS);
+            // A busy event loop sends the reports as soon as it can.
+            boolean unused = left.await(MOST_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            // The event loop is busy. It sends the report as soon as it can.
         }
-        return true;
     }
 
     private void sendNow() {
-        // All waiting threads have added their reports before this line.
-        CompletableFuture<Void> sent = next.getAndSet(null);
         SettleRequest reports = queue.drainTakes(channel);
         if (reports != null) {
             connection.request(Method.SETTLE, reports, TIMEOUT, UNHEARD);
         }
         sentNanos = System.nanoTime();
-        if (sent != null) {
-            // The connection flushes at the end of the event loop's turn, which is before this task
-            // runs.
-            connection.loop().execute(() -> sent.complete(null));
-        }
     }
 }

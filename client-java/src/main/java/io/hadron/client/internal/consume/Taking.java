@@ -46,7 +46,7 @@ final class Taking {
             CompletableFuture<Void> permission = next.askPermission();
             if (permission == null) {
                 next.push().session().take(next.push(), next.offset(), 1);
-                next.push().session().reportTakes();
+                DeliverySession.reportTakes(List.of(next.push().session()));
                 return next;
             }
             switch (await(next, permission, answerDeadline(next, deadlineNanos))) {
@@ -146,7 +146,7 @@ final class Taking {
             }
             next += count;
         }
-        sessions.forEach(DeliverySession::reportTakes);
+        DeliverySession.reportTakes(sessions);
     }
 
     /** Counts consecutive messages of one push. One check and one report serve all of them. */
