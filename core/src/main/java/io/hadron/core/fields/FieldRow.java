@@ -4,7 +4,6 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.LevelNeed;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  * A row of a {@link FieldTable}. Its declaration ends with {@link #doc}, which returns the field.
  */
 final class FieldRow<S, F extends FieldPath> {
+    interface Writer<S> {
+        @Nullable Object write(S spec, String namespace);
+    }
+
     interface Flattener<S> {
         void flatten(S spec, String path, Map<String, String> texts);
     }
@@ -21,7 +24,7 @@ final class FieldRow<S, F extends FieldPath> {
     private final FieldContent<S> content;
     private Predicate<S> present = _ -> true;
     private Flattener<S> flattener;
-    private BiFunction<S, String, @Nullable Object> writer;
+    private Writer<S> writer;
     private boolean keepsPlace;
     private boolean lastInPlans;
     private boolean required;
@@ -56,7 +59,7 @@ final class FieldRow<S, F extends FieldPath> {
     }
 
     /** Gives documents another form of the value, which must be read as the same value. */
-    FieldRow<S, F> writtenBy(BiFunction<S, String, @Nullable Object> other) {
+    FieldRow<S, F> writtenBy(Writer<S> other) {
         writer = other;
         return this;
     }
@@ -109,7 +112,7 @@ final class FieldRow<S, F extends FieldPath> {
     }
 
     void write(S spec, String namespace, Map<String, Object> fields) {
-        Object value = present.test(spec) ? writer.apply(spec, namespace) : null;
+        Object value = present.test(spec) ? writer.write(spec, namespace) : null;
         if (value != null) {
             fields.put(field.name(), value);
         }

@@ -75,16 +75,16 @@ record RerunCheck(PipelineInstance instance, RevisionGraph graph) {
     private List<Integer> undoneBy(StageRun compensation) {
         List<String> declared = compensation.spec().undoes();
         return declared != null
-                ? declared.stream()
-                        .map(graph.spec()::stageIndex)
-                        .filter(work ->
-                                instance.stageRun(work) instanceof StageRun run
-                                        && run.has(StageRun.State.DONE))
-                        .toList()
+                ? declared.stream().map(graph.spec()::stageIndex).filter(this::hasDoneTask).toList()
                 : graph.flow.node(compensation.stage()).sources().stream()
                         .filter(this::isWork)
                         .map(WorkflowGraph.Source::stage)
                         .toList();
+    }
+
+    private boolean hasDoneTask(int stage) {
+        StageRun run = instance.stageRun(stage);
+        return run != null && run.has(StageRun.State.DONE);
     }
 
     private boolean isWork(WorkflowGraph.Source source) {
