@@ -27,8 +27,7 @@ public final class StoredTexts {
     public enum StepCause {
         EVENT_NOT_KEPT,
         AWAITED_EVENT_NOT_KEPT,
-        WAIT_WITHOUT_KEY,
-        LOOP_AT_MAX
+        WAIT_WITHOUT_KEY
     }
 
     /**
@@ -50,9 +49,7 @@ public final class StoredTexts {
         if (text.endsWith("the awaited event is larger than 1 MiB")) {
             return StepCause.AWAITED_EVENT_NOT_KEPT;
         }
-        if (text.startsWith("the loop has reached its max of ")) {
-            return StepCause.LOOP_AT_MAX;
-        }
+
         return text.endsWith("no event can end this wait") ? StepCause.WAIT_WITHOUT_KEY : null;
     }
 
@@ -77,5 +74,9 @@ public final class StoredTexts {
                 .filter(Matcher::lookingAt)
                 .map(found -> found.group(1))
                 .toList();
+    }
+
+    public static boolean isLoopAtMax(InstanceInfo.Step step) {
+        return step.who().isEmpty() && step.text().startsWith("the loop has reached its max of ");
     }
 }

@@ -113,8 +113,7 @@ record InstanceAdvice(
                     "That event came before feature level 13, and was not kept. At that level (hadron cluster upgrade), send it again, then retry.");
         }
         for (InstanceInfo.Step step : info().timeline()) {
-            if (StoredTexts.causeOf(step) == StepCause.LOOP_AT_MAX
-                    && Stages.parked(info()).contains(step.stage())) {
+            if (StoredTexts.isLoopAtMax(step) && Stages.parked(info()).contains(step.stage())) {
                 lines.add(
                         "To end the loop and go on: "
                                 + command("resolve")
