@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -213,5 +214,21 @@ class SettleAndReceiveTest {
                                 .instance(shop.name("fulfil"), task.get("instance").asText())
                                 .state())
                 .isEqualTo("PARKED");
+    }
+
+    @Test
+    @Tag("slow")
+    void aTaskOutlivesARestartOfItsNode() {
+        try (TestNode node = ForwardingTest.start("first", "")) {
+            Shop shop = Shop.on(node, "replicas: 1", "").withStage("1h");
+            shop.publish("a");
+            JsonNode task = task(shop);
+            node.restart();
+            shop.expectNothing(shop.stage());
+
+            assertThat(exchange(shop, "0s", PAID, task).at("/results/0/result").asText())
+                    .isEqualTo("OK");
+            assertThat(shop.firstOutput().valueText()).isEqualTo("r");
+        }
     }
 }
