@@ -36,6 +36,11 @@ final class Receive<T, R extends Received<R>> {
     /** A control character takes six bytes in JSON. A larger item might never find memory. */
     private static final long LARGEST_JSON = 14 << 20;
 
+    /** A small answer pays for its worst case, which is cheaper than writing it twice. */
+    private static final long UNMEASURED_BYTES = 64 << 10;
+
+    private static final long ESCAPED_BYTES = 6;
+
     private final Request request;
     private final Source<T, R> source;
     private final Pullers.Shared<T> puller;
@@ -112,7 +117,12 @@ final class Receive<T, R extends Received<R>> {
     }
 
     private List<R> render(List<Offer<T>> offers) {
-        chargeUpTo(offers.stream().mapToLong(offer -> offer.bytes() + ITEM_BYTES).sum());
+        long contentBytes = offers.stream().mapToLong(Offer::bytes).sum();
+        if (contentBytes <= UNMEASURED_BYTES) {
+            chargeUpTo(ESCAPED_BYTES * contentBytes + ITEM_BYTES * offers.size());
+            return offers.stream().map(this::json).toList();
+        }
+        chargeUpTo(contentBytes + ITEM_BYTES * offers.size());
         List<R> items = new ArrayList<>();
         long answerBytes = 0;
         for (Offer<T> offer : offers) {

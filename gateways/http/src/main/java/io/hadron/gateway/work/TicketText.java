@@ -4,7 +4,6 @@ import io.hadron.client.internal.pipeline.TaskTicket;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +17,7 @@ final class TicketText {
     /** Leaves room for the longest names and trace headers. */
     static final int MAX_LENGTH = 8_192;
 
-    private static final Pattern FORM =
-            Pattern.compile("[0-9]{1,10}\\.([A-Za-z0-9_-]+)\\.([0-9a-f]{8})");
+    private static final Pattern NODE = Pattern.compile("[0-9]{1,10}");
 
     private TicketText() {}
 
@@ -30,12 +28,17 @@ final class TicketText {
 
     /** Returns null if the text is not this caller's ticket of a task. */
     static @Nullable TaskTicket parse(String caller, String text) {
-        Matcher parts = FORM.matcher(text);
-        if (!parts.matches() || !parts.group(2).equals(checksum(caller, parts.group(1)))) {
+        int first = text.indexOf('.');
+        int last = text.lastIndexOf('.');
+        String task =
+                first < last && NODE.matcher(text).region(0, first).matches()
+                        ? text.substring(first + 1, last)
+                        : "";
+        if (task.isEmpty() || !text.substring(last + 1).equals(checksum(caller, task))) {
             return null;
         }
         try {
-            return TaskTicket.parse(Base64.getUrlDecoder().decode(parts.group(1)));
+            return TaskTicket.parse(Base64.getUrlDecoder().decode(task));
         } catch (IllegalArgumentException e) {
             return null;
         }
