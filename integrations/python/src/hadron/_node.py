@@ -15,6 +15,9 @@ SILENCE = 2.0
 
 _FRESH = 1.0
 
+# For one socket, poll takes one system call where epoll takes four.
+_Selector = getattr(selectors, "PollSelector", selectors.DefaultSelector)
+
 
 class Node:
     """Lends connections that have just answered.
@@ -82,6 +85,6 @@ class Node:
 
 
 def readable(connection: HTTPConnection, seconds: float) -> bool:
-    with selectors.DefaultSelector() as selector:
+    with _Selector() as selector:
         selector.register(connection.sock, selectors.EVENT_READ)
         return bool(selector.select(seconds))
