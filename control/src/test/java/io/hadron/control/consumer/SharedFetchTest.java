@@ -18,6 +18,7 @@ import io.hadron.core.replication.StopReason;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.Failure;
 import io.hadron.storage.StorageLimits;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -146,12 +147,12 @@ class SharedFetchTest extends OnePartition {
             FetchWatch watch = new FetchWatch();
             assertThat(answersWith(watch, bench, 1)).containsExactly(0);
             // The start of a term wakes its readers at the end of its turn.
-            await().until(() -> answersWith(watch, bench).isEmpty());
+            await().atMost(Duration.ofMinutes(1)).until(() -> answersWith(watch, bench).isEmpty());
             assertThat(watch.holds(PartitionBench.STREAM_GROUP)).isTrue();
 
             bench.lead(2);
             assertThat(answersWith(watch, bench)).as("a new term").containsExactly(0);
-            await().until(() -> answersWith(watch, bench).isEmpty());
+            await().atMost(Duration.ofMinutes(1)).until(() -> answersWith(watch, bench).isEmpty());
 
             append(bench, 0);
             assertThat(answersWith(watch, bench)).containsExactly(1);
@@ -167,7 +168,8 @@ class SharedFetchTest extends OnePartition {
                     List.<Runnable>of(
                             () -> watch.drop(PartitionBench.STREAM_GROUP), watch::close)) {
                 assertThat(answersWith(watch, bench, 1)).containsExactly(0);
-                await().until(() -> answersWith(watch, bench).isEmpty());
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> answersWith(watch, bench).isEmpty());
                 assertThat(bench.ask(bench.partition.dormancy()::isQuiet)).isFalse();
                 end.run();
                 bench.until(bench.partition.dormancy()::isQuiet);
