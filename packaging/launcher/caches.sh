@@ -86,7 +86,8 @@ train_server() {
         if ! kill -0 $cluster || [ $waited -gt 90 ]; then kill $cluster; return 1; fi
         sleep 1
     done
-    train_load "$(sed -n 's/^ready \([^, ]*\).*/\1/p' "$MAKING/out")"
+    train_tool training.HttpTraining "$(sed -n 's/^node-1 ready [^ ]* \([^ ]*\).*/\1/p' "$MAKING/out")" &&
+        train_load "$(sed -n 's/^ready \([^, ]*\).*/\1/p' "$MAKING/out")"
     loaded=$?
     trained=$(sed -n 's/^node-1 ready .* pid=\([0-9]*\).*/\1/p' "$MAKING/out")
     kill "$trained"
