@@ -21,6 +21,9 @@ public record Broker(Side side, List<Child> nodes, String url, Path data) implem
 
     /** Returns the CPU time used by all processes so far, in seconds. */
     public double cpuSeconds() {
+        if (side == Side.POSTGRES) {
+            return nodes.stream().mapToDouble(node -> ProcessStat.familySeconds(node.pid())).sum();
+        }
         return nodes.stream()
                 .mapToDouble(
                         node -> ProcessStat.of(node.pid()).map(ProcessStat::cpuSeconds).orElse(0.0))

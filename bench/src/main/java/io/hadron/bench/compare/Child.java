@@ -55,13 +55,25 @@ public final class Child implements AutoCloseable {
      * @param log file for its standard error
      */
     public static Child start(List<String> command, Map<String, String> environment, Path log) {
-        ProcessBuilder builder = new ProcessBuilder(command);
+        return start(new ProcessBuilder(command), environment, log);
+    }
+
+    /** Starts a process whose standard output nobody reads. Both its streams go to the log. */
+    public static Child logged(List<String> command, Map<String, String> environment, Path log) {
+        return start(
+                new ProcessBuilder(command)
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())),
+                environment,
+                log);
+    }
+
+    private static Child start(ProcessBuilder builder, Map<String, String> environment, Path log) {
         builder.environment().putAll(environment);
         builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
         try {
             return new Child(builder.start(), log);
         } catch (IOException e) {
-            throw new UncheckedIOException("could not start " + command.getFirst(), e);
+            throw new UncheckedIOException("could not start " + builder.command().getFirst(), e);
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -19,7 +20,7 @@ import java.util.stream.DoubleStream;
  * connection for a millisecond before each POST, and the other passes each request between threads.
  */
 public record HttpApi(int port) {
-    Connection connect() throws IOException {
+    public Connection connect() throws IOException {
         return new Connection(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
@@ -31,6 +32,26 @@ public record HttpApi(int port) {
                     .lines()
                     .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
                     .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Sends a single request that is not measured. Any status but 2xx throws. */
+    public String postJson(String path, String json) {
+        try {
+            var call =
+                    (HttpURLConnection)
+                            URI.create("http://127.0.0.1:" + port + path)
+                                    .toURL()
+                                    .openConnection(Proxy.NO_PROXY);
+            call.setRequestProperty("Content-Type", "application/json");
+            call.setRequestProperty("Accept", "application/json");
+            call.setDoOutput(true);
+            call.getOutputStream().write(json.getBytes(StandardCharsets.UTF_8));
+            try (InputStream in = call.getInputStream()) {
+                return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -58,8 +79,13 @@ public record HttpApi(int port) {
 
         /** Returns the body of the answer, or nothing if that comes in chunks. */
         public byte[] call(String method, String path, String type, byte[] body) {
+            return request(method, "/api/v1" + path, type, body);
+        }
+
+        /** As {@link #call}, with the whole path, for a server that is not Hadron. */
+        public byte[] request(String method, String path, String type, byte[] body) {
             String head =
-                    "%s /api/v1%s HTTP/1.1\r\nHost: localhost\r\nContent-Type: %s\r\nContent-Length: %s\r\n\r\n"
+                    "%s %s HTTP/1.1\r\nHost: localhost\r\nContent-Type: %s\r\nContent-Length: %s\r\n\r\n"
                             .formatted(method, path, type, body.length);
             try {
                 out.write(head.getBytes(StandardCharsets.US_ASCII));

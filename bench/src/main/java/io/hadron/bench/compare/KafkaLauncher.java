@@ -66,7 +66,7 @@ public final class KafkaLauncher implements Launcher {
     /**
      * Returns the directory with the jars of another broker. Downloads them if they are missing.
      */
-    static Path libraries(Path peer, String name) {
+    public static Path libraries(Path peer, String name) {
         Path libraries = peer.resolve("target/lib");
         // A changed pom may name another version.
         if (libraries.toFile().lastModified() <= peer.resolve("pom.xml").toFile().lastModified()) {
@@ -230,7 +230,7 @@ ssl.cipher.suites=TLS_AES_128_GCM_SHA256
     }
 
     /** Waits until a port is open, which shows that the broker is ready: its log says nothing. */
-    static void awaitPort(Child child, int port) {
+    public static void awaitPort(Child child, int port) {
         for (int i = 0; i < PROBES; i++) {
             if (!child.isAlive()) {
                 throw child.failed("ended while starting");

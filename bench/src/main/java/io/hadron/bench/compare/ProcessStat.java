@@ -47,6 +47,16 @@ public record ProcessStat(long pid, long parent, double cpuSeconds, double reape
         return found;
     }
 
+    /**
+     * Returns the processor seconds of a process and its children, including those that have ended.
+     */
+    static double familySeconds(long pid) {
+        return all().values().stream()
+                .filter(process -> process.pid == pid || process.parent == pid)
+                .mapToDouble(process -> process.cpuSeconds + process.reapedCpuSeconds)
+                .sum();
+    }
+
     /** Returns the processor seconds of each compiler thread of a JVM, by the thread's id. */
     public static Map<Long, Double> compilers(long pid) {
         Map<Long, Double> found = new HashMap<>();

@@ -5,5 +5,7 @@ public enum Side {
     HADRON,
     KAFKA,
     NATS,
-    RABBITMQ
+    RABBITMQ,
+    RESTATE,
+    POSTGRES
 }

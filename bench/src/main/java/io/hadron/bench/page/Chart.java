@@ -103,9 +103,9 @@ final class Chart {
     private static String style(Contender side) {
         return switch (side) {
             case HADRON -> "hadron";
-            case KAFKA_CLIENT -> "client";
+            case KAFKA_CLIENT, READER, PYTHON -> "client";
             case BARE -> "limit";
-            case KAFKA, KAFKA_SYNC, RABBITMQ, NO_JOURNAL, BEFORE -> "peer";
+            case KAFKA, KAFKA_SYNC, RABBITMQ, RESTATE, DBOS, NO_JOURNAL, BEFORE -> "peer";
         };
     }
 

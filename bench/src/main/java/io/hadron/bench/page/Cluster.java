@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Three running nodes.
+ * The running nodes of a side.
  *
  * @param kafkaUrl the addresses for Kafka's client
- * @param adminPorts empty for Kafka
+ * @param adminPorts empty for Kafka and PostgreSQL
  */
 record Cluster(String name, Broker broker, String kafkaUrl, List<Integer> adminPorts) {
     static final int NODES = 3;
@@ -37,8 +37,8 @@ record Cluster(String name, Broker broker, String kafkaUrl, List<Integer> adminP
 
     /** Starts a build of Hadron with the JVM flags of its launcher. */
     static Cluster ofHadron(Plan plan, Part part, Contender side, Path dir) {
-        List<Integer> kafka = Stream.generate(LocalPorts::free).limit(NODES).toList();
-        List<Integer> admin = Stream.generate(LocalPorts::free).limit(NODES).toList();
+        List<Integer> kafka = Stream.generate(LocalPorts::free).limit(part.nodes()).toList();
+        List<Integer> admin = Stream.generate(LocalPorts::free).limit(part.nodes()).toList();
         int level = side == Contender.NO_JOURNAL ? FeatureLevel.JOURNAL - 1 : FeatureLevel.NEWEST;
         String flags =
                 System.getenv().getOrDefault("HADRON_JVM_OPTS", "")
@@ -47,7 +47,7 @@ record Cluster(String name, Broker broker, String kafkaUrl, List<Integer> adminP
                 new HadronLauncher(
                                 plan.script(side),
                                 part == Part.SPEED ? ", retentionInterval: 1s" : "",
-                                NODES,
+                                part.nodes(),
                                 node ->
                                         Map.of(
                                                 "HADRON_HEAP",

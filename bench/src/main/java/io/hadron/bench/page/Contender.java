@@ -4,9 +4,13 @@ package io.hadron.bench.page;
 enum Contender {
     HADRON("Hadron"),
     KAFKA_CLIENT("Hadron, Kafka's client"),
+    READER("Hadron, reader"),
+    PYTHON("Hadron, Python workers"),
     KAFKA("Kafka without sync"),
     KAFKA_SYNC("Kafka with sync"),
     RABBITMQ("RabbitMQ"),
+    RESTATE("Restate"),
+    DBOS("DBOS"),
     BARE("bare writers"),
     NO_JOURNAL("without the journal"),
     BEFORE("earlier build");
@@ -19,12 +23,16 @@ enum Contender {
 
     /** Returns whether this side is the divisor of ratios. */
     boolean isPeer() {
-        return this != HADRON && this != KAFKA_CLIENT;
+        return host() != HADRON;
     }
 
     /** Returns whether a row is worthless without this side. */
     boolean isEssential() {
-        return this == HADRON || this == KAFKA || this == RABBITMQ || this == NO_JOURNAL;
+        return this == HADRON
+                || this == KAFKA
+                || this == RABBITMQ
+                || this == RESTATE
+                || this == NO_JOURNAL;
     }
 
     boolean hasKafkaClient() {
@@ -33,6 +41,10 @@ enum Contender {
 
     /** Returns the side whose cluster serves this one. */
     Contender host() {
-        return this == KAFKA_CLIENT ? HADRON : this == KAFKA_SYNC ? KAFKA : this;
+        return switch (this) {
+            case KAFKA_CLIENT, READER, PYTHON -> HADRON;
+            case KAFKA_SYNC -> KAFKA;
+            case HADRON, KAFKA, RABBITMQ, RESTATE, DBOS, BARE, NO_JOURNAL, BEFORE -> this;
+        };
     }
 }

@@ -41,10 +41,17 @@ enum Detail {
     ADDED_TIME("added time", "s"),
     DECODED("decoded instances", ""),
     INSTANCES("instances", ""),
-    WARM_UP("warm-up", "s");
+    WARM_UP("warm-up", "s"),
+    WORKFLOWS("rate", "workflows/s"),
+    WORKFLOW_CPU("servers", "µs/workflow"),
+    OPEN("open workflows", "");
 
     static final Set<Detail> OF_RESTART = EnumSet.range(FAIL_OVER, FULL_RESTART);
-    static final Set<Detail> MORE_IS_BETTER = EnumSet.of(RATE, BYTES, COLD_READS, INSTANCES);
+    static final Set<Detail> MORE_IS_BETTER =
+            EnumSet.of(RATE, BYTES, COLD_READS, INSTANCES, WORKFLOWS);
+
+    /** The figures that assume records of 1 KiB. */
+    static final Set<Detail> OF_PAYLOAD = EnumSet.of(BYTES, COPIES, DISK_BYTES);
 
     final String title;
     final String unit;

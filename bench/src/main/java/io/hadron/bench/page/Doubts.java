@@ -16,7 +16,7 @@ final class Doubts {
     static List<String> of(List<Round> rounds) {
         List<String> doubts = new ArrayList<>();
         List<Standing> loads = Standing.ofLoads(rounds);
-        for (Subject subject : Subject.values()) {
+        for (Subject subject : Subject.rows().toList()) {
             Standing row = Standing.of(subject, rounds);
             for (Contender side : row.sides()) {
                 List<String> found = ofFigures(row, side);
@@ -52,9 +52,6 @@ final class Doubts {
         }
         if (figures.getLast() > WIDE_RANGE * figures.getFirst()) {
             found.add("the runs differ more than twofold");
-        }
-        if (row.subject() == Subject.RATE && figures.getFirst() == 0) {
-            found.add("a search found no rate that keeps the limit");
         }
         return found;
     }

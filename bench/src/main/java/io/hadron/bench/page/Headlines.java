@@ -2,7 +2,6 @@ package io.hadron.bench.page;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The main figures in the project's README. */
 final class Headlines {
@@ -28,28 +27,60 @@ final class Headlines {
         }
         return readme.substring(0, begin)
                 + BEGIN
-                + "\n| | Hadron (with sync) | Hadron, Kafka's client | Kafka (default: no sync) | Kafka with sync |\n|---|--:|--:|--:|--:|\n"
+                + "\n| | Hadron, synced | others |\n|---|---|---|"
                 + Subject.HEADLINES.stream()
                         .map(subject -> line(Standing.of(subject, rounds)))
                         .collect(Collectors.joining())
-                + "\n"
+                + "\n\n"
+                + behind(Page.published(rounds))
                 + readme.substring(end);
     }
 
     private static String line(Standing row) {
-        return Stream.of(
-                        Contender.HADRON,
-                        Contender.KAFKA_CLIENT,
-                        Contender.KAFKA,
-                        Contender.KAFKA_SYNC)
-                .map(side -> cell(row, side))
-                .collect(Collectors.joining(" | ", "| " + row.subject().title + " | ", " |\n"));
+        Subject subject = row.subject();
+        List<Contender> sides =
+                row.sides().stream()
+                        .filter(side -> row.runs(side).size() >= subject.load.rounds())
+                        .toList();
+        if (!sides.contains(Contender.HADRON)) {
+            return Template.row(subject.title, "not measured", "");
+        }
+        String own = row.text(Contender.HADRON);
+        if (sides.contains(Contender.PYTHON)) {
+            own = "Java: " + own + "; Python: " + Numbers.text(row.figure(Contender.PYTHON));
+        }
+        return Template.row(
+                subject.title,
+                own,
+                sides.stream()
+                        .filter(Contender::isPeer)
+                        .map(peer -> peer.title + ": " + Numbers.text(row.figure(peer)))
+                        .collect(Collectors.joining("; ")));
     }
 
-    private static String cell(Standing row, Contender side) {
-        if (row.runs(side).size() < row.subject().load.rounds()) {
-            return "not measured";
-        }
-        return row.text(side);
+    /** Names every row in which a peer beats Hadron's own clients, so that the table hides none. */
+    private static String behind(List<Round> rounds) {
+        String rows =
+                Subject.rows()
+                        .flatMap(subject -> Standing.of(subject, rounds).matches().stream())
+                        .filter(match ->
+                                match.isBehind()
+                                        && (match.own() == Contender.HADRON
+                                                || match.own() == Contender.PYTHON))
+                        .map(Headlines::loss)
+                        .collect(Collectors.joining());
+        return rows.isEmpty() ? "" : "Hadron is behind in these tests:\n" + rows + "\n\n";
+    }
+
+    private static String loss(Match match) {
+        Standing row = match.row();
+        return "\n- %s%s%s: %s, against %s for %s."
+                .formatted(
+                        row.subject().title,
+                        row.subject().load.part == Part.WORKFLOW_CLUSTER ? ", three nodes" : "",
+                        match.own() == Contender.PYTHON ? ", Python workers" : "",
+                        row.text(match.own()),
+                        Numbers.text(row.figure(match.peer())),
+                        match.peer().title);
     }
 }

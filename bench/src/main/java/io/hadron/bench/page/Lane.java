@@ -44,7 +44,8 @@ record Lane(Cluster cluster, Child client, String stream) {
         }
     }
 
-    Order.Answer ask(Order order, double seconds) {
+    /** Sends a line of input to the load process, and waits for its answer. */
+    Order.Answer ask(Object order, double seconds) {
         Thread limit = client.limit(SLACK_SECONDS + (long) seconds);
         try {
             client.tell(Json.line(order));

@@ -2,12 +2,16 @@ package io.hadron.bench.page;
 
 import static io.hadron.bench.page.Contender.BARE;
 import static io.hadron.bench.page.Contender.BEFORE;
+import static io.hadron.bench.page.Contender.DBOS;
 import static io.hadron.bench.page.Contender.HADRON;
 import static io.hadron.bench.page.Contender.KAFKA;
 import static io.hadron.bench.page.Contender.KAFKA_CLIENT;
 import static io.hadron.bench.page.Contender.KAFKA_SYNC;
 import static io.hadron.bench.page.Contender.NO_JOURNAL;
+import static io.hadron.bench.page.Contender.PYTHON;
 import static io.hadron.bench.page.Contender.RABBITMQ;
+import static io.hadron.bench.page.Contender.READER;
+import static io.hadron.bench.page.Contender.RESTATE;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,8 +20,11 @@ import java.util.stream.Stream;
 enum Load {
     RETAINED(Part.SPEED, 10, KAFKA),
     SINGLE(Part.SPEED, 2, KAFKA, KAFKA_CLIENT, KAFKA_SYNC),
-    SEARCH(Part.SPEED, 3, KAFKA, KAFKA_CLIENT, KAFKA_SYNC),
+    HEAVY(Part.SPEED, 5, KAFKA, READER, KAFKA_CLIENT, KAFKA_SYNC),
+    MEDIUM(Part.SPEED, 5, KAFKA, READER, KAFKA_CLIENT),
     HANDLED(Part.SPEED, 8, KAFKA, KAFKA_CLIENT, KAFKA_SYNC),
+    BACKLOG(Part.SPEED, 2, KAFKA),
+    SMALL_BACKLOG(Part.SPEED, 2, KAFKA),
     FULL(Part.SPEED, 5, BARE, KAFKA),
     SHARED(Part.SPEED, 4, KAFKA, KAFKA_CLIENT),
     COLD(Part.SPEED, 0, KAFKA),
@@ -33,7 +40,11 @@ enum Load {
     MILLION(Part.RESTARTS, 0),
     TEN_MILLION(Part.RESTARTS, 0),
     CONSUME(Part.OTHER, 300, RABBITMQ),
-    IDLE(Part.OTHER, 313, KAFKA);
+    IDLE(Part.OTHER, 313, KAFKA),
+    WORKFLOWS(Part.WORKFLOWS, 5, RESTATE, PYTHON, DBOS),
+    WORKFLOW(Part.WORKFLOWS, 2, RESTATE, PYTHON, DBOS),
+    CLUSTER_WORKFLOWS(Part.WORKFLOW_CLUSTER, 5, RESTATE, PYTHON, DBOS),
+    CLUSTER_WORKFLOW(Part.WORKFLOW_CLUSTER, 2, RESTATE, PYTHON, DBOS);
 
     final Part part;
 
@@ -47,6 +58,16 @@ enum Load {
         this.part = part;
         this.seconds = seconds;
         sides = Stream.concat(Stream.of(HADRON), Stream.of(others)).toList();
+    }
+
+    /** Returns whether one workflow runs at a time. */
+    boolean isAlone() {
+        return this == WORKFLOW || this == CLUSTER_WORKFLOW;
+    }
+
+    /** Returns whether groups catch up on a stream that is filled once. */
+    boolean isBacklog() {
+        return this == BACKLOG || this == SMALL_BACKLOG;
     }
 
     /** Returns the number of rounds that make a row complete. */

@@ -11,6 +11,7 @@ import io.hadron.bench.cost.count.Count;
 import io.hadron.bench.cost.work.Unit;
 import io.hadron.bench.memory.ClientMemory;
 import io.hadron.bench.restart.KilledNode;
+import io.hadron.bench.sustain.Order;
 import io.hadron.bench.sustain.Shape;
 import io.hadron.bench.sustain.Turn;
 import io.hadron.bench.waiting.WaitingInstances;
@@ -74,7 +75,10 @@ record Loads(Path home, Workspace workspace, Plan plan) implements Campaign.Runn
             case TEN_MILLION -> waiting(script, dir, 10_000_000);
             case RETAINED,
                     SINGLE,
-                    SEARCH,
+                    HEAVY,
+                    MEDIUM,
+                    BACKLOG,
+                    SMALL_BACKLOG,
                     HANDLED,
                     FULL,
                     SHARED,
@@ -83,7 +87,11 @@ record Loads(Path home, Workspace workspace, Plan plan) implements Campaign.Runn
                     JOURNAL_SINGLE,
                     JOURNAL_HANDLED,
                     CONSUME,
-                    IDLE ->
+                    IDLE,
+                    WORKFLOWS,
+                    WORKFLOW,
+                    CLUSTER_WORKFLOWS,
+                    CLUSTER_WORKFLOW ->
                     throw new IllegalArgumentException(load + " needs a peer");
         };
     }
@@ -97,7 +105,12 @@ record Loads(Path home, Workspace workspace, Plan plan) implements Campaign.Runn
         handled.warm(Traffic.LIGHT_RATE, seconds / 2.0);
         Map<Detail, Double> details =
                 testbed.measure(
-                        handled, Turn.of(Turn.Mode.COUNTED, Traffic.LIGHT_RATE, seconds), null);
+                                handled,
+                                new Order.Send(
+                                        handled.stream(),
+                                        Turn.of(Turn.Mode.COUNTED, Traffic.LIGHT_RATE, seconds)),
+                                seconds)
+                        .details();
         handled.finish();
 
         Lane single = testbed.open(Contender.HADRON, Shape.SINGLE, 0);
@@ -157,8 +170,16 @@ record Loads(Path home, Workspace workspace, Plan plan) implements Campaign.Runn
                         Rest::ofDisk);
     }
 
+    /** Returns the version of a peer. Downloads the peer if it is missing. */
+    String version(Contender peer) {
+        if (peer == Contender.RESTATE) {
+            return RestatePeer.resolve(home).version();
+        }
+        return peer == Contender.DBOS ? DbosPeer.resolve(home).version() : launcher(peer).version();
+    }
+
     /** Returns the launcher of a single broker. Fetches its jars if they are missing. */
-    Launcher launcher(Contender side) {
+    private Launcher launcher(Contender side) {
         if (side == Contender.RABBITMQ) {
             return RabbitLauncher.find(home)
                     .orElseThrow(() ->

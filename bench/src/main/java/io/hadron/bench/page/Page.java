@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the page that compares Hadron with other brokers. */
+/** Writes the page that compares Hadron with other brokers and workflow engines. */
 final class Page {
     private static final String COMPARISON =
             "| row | load | Hadron | compared with | ratio | Hadron is |\n|---|---|--:|--:|---|---|";
@@ -26,10 +26,14 @@ final class Page {
                 : "";
     }
 
-    /** Leaves out the comparisons of Hadron with itself, which concern only its developers. */
+    /**
+     * Leaves out the comparisons of Hadron with itself, which concern only its developers, and the
+     * retired row.
+     */
     static List<Round> published(List<Round> rounds) {
         return rounds.stream()
                 .filter(round -> round.row().load.part != Part.JOURNAL)
+                .filter(round -> round.row() != Subject.RATE)
                 .map(round -> round.without(Contender.BEFORE))
                 .toList();
     }
@@ -40,20 +44,38 @@ final class Page {
         return Template.fill(
                 "brokers",
                 Map.of(
-                        "trial", trialWarning(rounds),
-                        "three nodes", comparison(speed, Contender.HADRON),
+                        "trial",
+                        trialWarning(rounds),
+                        "workflows",
+                        workflows(Part.WORKFLOWS),
+                        "workflow cluster",
+                        workflows(Part.WORKFLOW_CLUSTER),
+                        "three nodes",
+                        comparison(speed, Contender.HADRON),
+                        "reader",
+                        comparison(with(speed, Contender.READER), Contender.READER),
                         "kafka client",
-                                comparison(
-                                        speed.stream()
-                                                .filter(row ->
-                                                        row.sides()
-                                                                .contains(Contender.KAFKA_CLIENT))
-                                                .toList(),
-                                        Contender.KAFKA_CLIENT),
-                        "one node", comparison(Standing.of(Part.OTHER, rounds), Contender.HADRON),
-                        "resources", resources(),
-                        "doubts", doubts.isEmpty() ? "None." : "- " + String.join("\n- ", doubts),
-                        "machines", machines()));
+                        comparison(with(speed, Contender.KAFKA_CLIENT), Contender.KAFKA_CLIENT),
+                        "one node",
+                        comparison(Standing.of(Part.OTHER, rounds), Contender.HADRON),
+                        "resources",
+                        resources(),
+                        "doubts",
+                        doubts.isEmpty() ? "None." : "- " + String.join("\n- ", doubts),
+                        "machines",
+                        machines()));
+    }
+
+    private static List<Standing> with(List<Standing> rows, Contender side) {
+        return rows.stream().filter(row -> row.subject().load.sides.contains(side)).toList();
+    }
+
+    private String workflows(Part part) {
+        List<Standing> rows = Standing.of(part, rounds);
+        return "With Java workers:\n\n"
+                + comparison(rows, Contender.HADRON)
+                + "\n\nWith Python workers:\n\n"
+                + comparison(rows, Contender.PYTHON);
     }
 
     /** Returns a table of one of Hadron's sides against each peer. */
@@ -90,13 +112,18 @@ final class Page {
                 continue;
             }
             Contender peer = row.matches().getFirst().peer();
+            Detail each =
+                    row.subject().load.part.hasWorkflows()
+                            ? Detail.WORKFLOW_CPU
+                            : Detail.RECORD_CPU;
             table.append(
                     Template.row(
                             row.name(),
                             peer.title,
                             both(row, peer, Detail.BROKER_CPU),
-                            both(row, peer, Detail.RECORD_CPU),
+                            both(row, peer, each),
                             both(row, peer, Detail.CLIENT_CPU),
+                            both(row, peer, Detail.RESTING_CPU),
                             both(row, peer, Detail.MEMORY)));
         }
         return table.toString();

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
         name = "page",
         mixinStandardHelpOptions = true,
         description = {
-            "Measures Hadron against Kafka and RabbitMQ, for over an hour. The part speed takes 20 minutes.",
+            "Measures Hadron against Kafka, RabbitMQ, Restate and DBOS, for about two hours. The part speed takes 30 minutes, and workflows 6.",
             "Saves the results after each pair, and writes the pages in docs/benchmarks, their chart, and the figures of the README.",
             "Exits with 0 if no attempt failed."
         })
@@ -40,7 +40,7 @@ public final class PageCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "ROW",
             description =
-                    "Measure only these rows, in upper or lower case: ${COMPLETION-CANDIDATES}.")
+                    "Measure only these rows, in upper or lower case: ${COMPLETION-CANDIDATES}. RATE stands for P99_10K and P99_30K.")
     List<Subject> only = new ArrayList<>();
 
     @Option(
@@ -48,7 +48,7 @@ public final class PageCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "PART",
             description =
-                    "Measure the rows of these parts: speed, journal, counts, restarts, other.")
+                    "Measure the rows of these parts: speed, journal, counts, restarts, other, workflows, workflow_cluster.")
     List<Part> parts = new ArrayList<>();
 
     @Option(
@@ -63,7 +63,7 @@ public final class PageCommand implements Callable<Integer> {
             names = "--slice",
             paramLabel = "SECONDS",
             description =
-                    "Length of each turn in the parts speed and journal (2 to 10, by the row).")
+                    "Length of each turn in the parts whose sides take turns (2 to 10, by the row).")
     @Nullable Integer slice;
 
     @Option(
@@ -72,7 +72,7 @@ public final class PageCommand implements Callable<Integer> {
             description =
                     "Load on Kafka before its first turn ("
                             + Plan.WARM_UP
-                            + "). Hadron gets three fifths of it, and a quarter in the part journal.")
+                            + "). Hadron gets three fifths of it, and a quarter in the part journal. Each load then gets up to a sixth, and each workflow engine up to a third, until its compilers rest.")
     @Nullable Integer warmUp;
 
     @Option(
@@ -98,7 +98,7 @@ public final class PageCommand implements Callable<Integer> {
     @Option(
             names = "--pairs",
             description =
-                    "Pairs of each row that has a peer (3 in the parts speed and journal; otherwise, and in a trial, 1).")
+                    "Pairs of each row that has a peer (3 where the sides take turns; otherwise, and in a trial, 1).")
     @Nullable Integer pairs;
 
     @Option(
@@ -117,7 +117,7 @@ public final class PageCommand implements Callable<Integer> {
     @Option(
             names = "--work-dir",
             description =
-                    "Directory for the brokers' data, with 15 GB free, or 50 GB for the row rate (default: a temporary directory).")
+                    "Directory for the brokers' data, with 15 GB free, or 50 GB for the row p99_30k (default: a temporary directory).")
     Path workDir = Path.of(System.getProperty("java.io.tmpdir"));
 
     @Mixin FormOption output = new FormOption();
@@ -163,10 +163,10 @@ public final class PageCommand implements Callable<Integer> {
 
     private boolean measure(Results results) throws IOException {
         List<Subject> rows =
-                Stream.of(Subject.values())
+                Subject.rows()
                         .filter(row ->
                                 (only.isEmpty() && parts.isEmpty() && features.isEmpty())
-                                        || only.contains(row)
+                                        || row.isNamedIn(only)
                                         || parts.contains(row.load.part))
                         .toList();
         check(results, rows);
@@ -178,9 +178,9 @@ public final class PageCommand implements Callable<Integer> {
                         work.toFile()::getUsableSpace)) {
             Loads loads = new Loads(home, workspace, plan());
             // A missing peer must show before the first hour is spent.
-            Stream.of(Contender.KAFKA, Contender.RABBITMQ)
+            Stream.of(Contender.KAFKA, Contender.RABBITMQ, Contender.RESTATE, Contender.DBOS)
                     .filter(peer -> rows.stream().anyMatch(row -> row.load.sides.contains(peer)))
-                    .forEach(peer -> System.err.println("peer: " + loads.launcher(peer).version()));
+                    .forEach(peer -> System.err.println("peer: " + loads.version(peer)));
             Origin origin = Origin.look(home, work, trial != null);
             results.drop(resume ? List.of() : rows);
             int earlier = results.rounds().size();
@@ -198,7 +198,11 @@ public final class PageCommand implements Callable<Integer> {
                                                         .toList()))
                                 .filter(Campaign::isOpen)
                                 .toList();
-                if (part.takesTurns()) {
+                if (part.hasWorkflows()) {
+                    try (WorkflowTurns turns = new WorkflowTurns(home, workspace, plan(), part)) {
+                        complete(campaigns, turns);
+                    }
+                } else if (part.takesTurns()) {
                     try (Turns turns = new Turns(home, workspace, plan(), part)) {
                         complete(campaigns, turns);
                     }
@@ -245,7 +249,7 @@ public final class PageCommand implements Callable<Integer> {
                             || name.matches(HARMLESS_VARIABLES),
                     name + " could change the measured nodes; unset it");
         }
-        long neededGb = trial == null && rows.contains(Subject.RATE) ? SPEED_GB : NEEDED_GB;
+        long neededGb = trial == null && rows.contains(Subject.P99_30K) ? SPEED_GB : NEEDED_GB;
         var disk = Files.getFileStore(Files.createDirectories(workDir));
         require(
                 !disk.type().equals("tmpfs"),

@@ -50,6 +50,11 @@ record Plan(int pairs, int slice, int warmUp, int trial, @Nullable Path before) 
         return warmUp * (host == Contender.KAFKA ? 1 : part == Part.SPEED ? 0.6 : 0.25);
     }
 
+    /** Returns the longest time that a side gets to become warm on one load. */
+    double loadWarmSeconds() {
+        return warmUp / 6.0;
+    }
+
     /** Reduces a size in a trial. */
     int size(int full) {
         return isTrial() ? full / 16 : full;

@@ -25,7 +25,7 @@ record Standing(Subject subject, List<Round> rounds) {
     /** Returns the first measured row of each load. The other rows have the same details. */
     static List<Standing> ofLoads(List<Round> all) {
         Map<Load, Standing> first = new LinkedHashMap<>();
-        Stream.of(Subject.values())
+        Subject.rows()
                 .map(subject -> of(subject, all))
                 .filter(row -> !row.isEmpty())
                 .forEach(row -> first.putIfAbsent(row.subject.load, row));

@@ -6,11 +6,23 @@ import java.util.stream.Stream;
 
 /** A row of the page. */
 enum Subject {
-    RATE("Highest throughput with p99 below 50 ms", Load.SEARCH, Detail.RATE),
+    /** No row any more. In a command it names the rows that have replaced it. */
+    RATE("Highest throughput with p99 below 50 ms", Load.HEAVY, Detail.RATE),
+    WORKFLOWS("Workflows at full load", Load.WORKFLOWS, Detail.WORKFLOWS),
+    WORKFLOW_CPU("Server CPU at full load", Load.WORKFLOWS, Detail.WORKFLOW_CPU),
+    WORKFLOW_LATENCY("Median time of one workflow alone", Load.WORKFLOW, Detail.P50),
+    CLUSTER_WORKFLOWS("Workflows at full load", Load.CLUSTER_WORKFLOWS, Detail.WORKFLOWS),
+    CLUSTER_WORKFLOW_CPU("Server CPU at full load", Load.CLUSTER_WORKFLOWS, Detail.WORKFLOW_CPU),
+    CLUSTER_WORKFLOW_LATENCY(
+            "Median time of one workflow alone", Load.CLUSTER_WORKFLOW, Detail.P50),
     P99("p99 latency at 3,300 records/s", Load.HANDLED, Detail.P99),
+    P99_10K("p99 latency at 10,000 records/s", Load.MEDIUM, Detail.P99),
+    P99_30K("p99 latency at 30,000 records/s", Load.HEAVY, Detail.P99),
     HANDLER("Broker CPU at 3,300 records/s", Load.HANDLED, Detail.RECORD_CPU),
     LATENCY("Median latency, one record at a time", Load.SINGLE, Detail.P50),
     THROUGHPUT("Publishing at full speed", Load.FULL, Detail.BYTES),
+    CATCH_UP("A group catches up, records of 1 KiB", Load.BACKLOG, Detail.RATE),
+    CATCH_UP_SMALL("A group catches up, records of 100 bytes", Load.SMALL_BACKLOG, Detail.RATE),
     RETENTION("p99.9 at 10,000 records/s, with retention", Load.RETAINED, Detail.P999),
     COLD("Cold reads beside 3,300 records/s", Load.COLD, Detail.COLD_READS),
     COLD_P99("p99 of the records beside cold reads", Load.COLD, Detail.P99),
@@ -55,7 +67,8 @@ enum Subject {
     IDLE("Broker CPU, 10,000 idle connections", Load.IDLE, Detail.BROKER_CPU);
 
     /** The rows that the README repeats. */
-    static final List<Subject> HEADLINES = List.of(RATE, P99, HANDLER, LATENCY);
+    static final List<Subject> HEADLINES =
+            List.of(WORKFLOWS, WORKFLOW_LATENCY, P99_30K, HANDLER, CATCH_UP_SMALL);
 
     final String title;
     final Load load;
@@ -67,8 +80,17 @@ enum Subject {
         this.figure = figure;
     }
 
+    static Stream<Subject> rows() {
+        return Stream.of(values()).filter(row -> row != RATE);
+    }
+
     static List<Subject> of(Part part) {
-        return Stream.of(values()).filter(row -> row.load.part == part).toList();
+        return rows().filter(row -> row.load.part == part).toList();
+    }
+
+    boolean isNamedIn(List<Subject> names) {
+        return names.contains(this)
+                || (names.contains(RATE) && (this == P99_10K || this == P99_30K));
     }
 
     String id() {

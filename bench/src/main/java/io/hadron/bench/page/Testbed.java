@@ -12,7 +12,6 @@ import io.hadron.bench.sustain.FlowProcess;
 import io.hadron.bench.sustain.Order;
 import io.hadron.bench.sustain.Shape;
 import io.hadron.bench.sustain.Slice;
-import io.hadron.bench.sustain.Turn;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -22,7 +21,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The clusters and load processes of a part. Each starts at its first use, and again only if it has
@@ -34,6 +32,8 @@ final class Testbed {
     private static final int REST_LOOK_MS = 200;
     private static final int REST_LOOKS = 5;
     private static final double RESTING_CORES = 0.25;
+
+    record Measured(Span span, Map<Detail, Double> details) {}
 
     private final Path home;
     private final Path dir;
@@ -59,19 +59,33 @@ final class Testbed {
             }
             earlier.kill();
         }
-        System.err.println("  starting three nodes: " + host.title);
+        System.err.println("  starting " + host.title);
         Path own = Directories.fresh(dir, host.name().toLowerCase(Locale.ROOT));
-        clusters.put(
-                host,
-                host == Contender.KAFKA
-                        ? Cluster.ofKafka(home, own)
-                        : Cluster.ofHadron(plan, part, host, own));
+        clusters.put(host, launch(host, own));
         return true;
+    }
+
+    private Cluster launch(Contender host, Path own) {
+        if (host == Contender.RESTATE) {
+            return RestatePeer.resolve(home).start(own, part.nodes());
+        }
+        if (host == Contender.DBOS) {
+            return DbosPeer.resolve(home)
+                    .start(own, part.nodes(), Objects.requireNonNull(dir.getParent()));
+        }
+        return host == Contender.KAFKA
+                ? Cluster.ofKafka(home, own)
+                : Cluster.ofHadron(plan, part, host, own);
+    }
+
+    /** Returns the side's cluster, which must run. */
+    Cluster cluster(Contender side) {
+        return Objects.requireNonNull(clusters.get(side.host()));
     }
 
     /** Creates a stream on the side's cluster, which must run. */
     Lane open(Contender side, Shape shape, int retainedBytes) {
-        Cluster cluster = Objects.requireNonNull(clusters.get(side.host()));
+        Cluster cluster = cluster(side);
         Lane lane = new Lane(cluster, client(side.hasKafkaClient()), "s" + (100 + streams++));
         Map<String, String> topic = new HashMap<>(Map.of("min.insync.replicas", "2"));
         if (side == Contender.KAFKA_SYNC) {
@@ -110,16 +124,11 @@ final class Testbed {
      * Runs a turn, and then writes its dirty pages back, so that the next turn does not pay for
      * them.
      */
-    Map<Detail, Double> measure(Lane lane, Turn turn, @Nullable Lane backlog) {
+    Measured measure(Lane lane, Object order, double seconds) {
         Broker broker = lane.cluster().broker();
         double resting = cpuSeconds(other -> !other.equals(lane.cluster()));
         Usage before = Usage.now(broker, lane.client());
-        Order.Answer answer =
-                lane.ask(
-                        backlog == null
-                                ? new Order.Send(lane.stream(), turn)
-                                : new Order.CatchUp(lane.stream(), turn, backlog.stream()),
-                        turn.seconds());
+        Order.Answer answer = lane.ask(order, seconds);
         Slice slice = Objects.requireNonNull(answer.slice());
         Span span =
                 new Span(List.of(slice), slice.latency(), before, Usage.now(broker, lane.client()));
@@ -128,13 +137,13 @@ final class Testbed {
                 Detail.RESTING_CPU,
                 span.percent(
                         Math.max(0, cpuSeconds(other -> !other.equals(lane.cluster())) - resting)));
-        if (backlog != null) {
+        if (answer.readRate() > 0) {
             details.put(Detail.COLD_READS, Span.mib(answer.readRate()));
         }
         long ended = System.nanoTime();
         Rest.ofDisk();
         details.put(Detail.WRITE_BACK, (System.nanoTime() - ended) / 1e9);
-        return details;
+        return new Measured(span, details);
     }
 
     /** Waits up to a second for the work that earlier turns have left. */

@@ -16,7 +16,10 @@ record Traffic(Shape shape, double rate, int retainedBytes) {
             case SINGLE, JOURNAL_SINGLE -> new Traffic(Shape.SINGLE, 0, 0);
             case HANDLED, JOURNAL_HANDLED, COLD, FOOTPRINT ->
                     new Traffic(Shape.HANDLED, LIGHT_RATE, 0);
-            case SEARCH -> new Traffic(Shape.HANDLED, 10_000, 256 << 20);
+            case HEAVY -> new Traffic(Shape.HANDLED, 30_000, 256 << 20);
+            case MEDIUM -> new Traffic(Shape.HANDLED, 10_000, 0);
+            case BACKLOG -> new Traffic(Shape.BULK, 0, 0);
+            case SMALL_BACKLOG -> new Traffic(Shape.SMALL, 0, 0);
             case RETAINED -> new Traffic(Shape.HANDLED, 10_000, 32 << 20);
             case FULL -> new Traffic(Shape.BULK, 0, 128 << 20);
             case SHARED -> new Traffic(Shape.SHARED, LIGHT_RATE, 0);
@@ -28,8 +31,12 @@ record Traffic(Shape shape, double rate, int retainedBytes) {
                     MILLION,
                     TEN_MILLION,
                     CONSUME,
-                    IDLE ->
-                    throw new IllegalArgumentException(load + " takes no turns");
+                    IDLE,
+                    WORKFLOWS,
+                    WORKFLOW,
+                    CLUSTER_WORKFLOWS,
+                    CLUSTER_WORKFLOW ->
+                    throw new IllegalArgumentException(load + " takes no turns on a stream");
         };
     }
 }

@@ -3,6 +3,7 @@ package io.hadron.bench.page;
 import io.hadron.bench.compare.Rest;
 import io.hadron.bench.disk.BareWriters;
 import io.hadron.bench.disk.PageCache;
+import io.hadron.bench.sustain.Order;
 import io.hadron.bench.sustain.Shape;
 import io.hadron.bench.sustain.Turn;
 import java.nio.file.Path;
@@ -10,15 +11,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the sides of a part take short turns on clusters that are started and warmed once. */
 final class Turns implements Campaign.Runner, AutoCloseable {
     private static final Duration SLACK = Duration.ofMinutes(10);
-    private static final int MOST_PROBES = 30;
+
     private static final int BACKLOG_RECORDS = 1 << 20;
+    private static final int SMALL_BACKLOG_RECORDS = 1 << 22;
     private static final int LONGEST_READ_SECONDS = 120;
 
     /** Wakes the partitions and connections that have rested during other turns. */
@@ -33,7 +34,6 @@ final class Turns implements Campaign.Runner, AutoCloseable {
     private final Testbed testbed;
     private final BareWriters writers;
     private final Map<Contender, Seat> seats = new EnumMap<>(Contender.class);
-    private final Map<Contender, Double> rates = new EnumMap<>(Contender.class);
 
     Turns(Path home, Workspace workspace, Plan plan, Part part) {
         this.workspace = workspace;
@@ -77,9 +77,7 @@ final class Turns implements Campaign.Runner, AutoCloseable {
     private <T> T guarded(Load load, Contender side, Supplier<T> work) {
         try {
             return workspace.step(
-                    dir,
-                    SLACK.plusSeconds(plan.warmUp() + (long) MOST_PROBES * plan.seconds(load)),
-                    work);
+                    dir, SLACK.plusSeconds(plan.warmUp() + (long) plan.seconds(load)), work);
         } catch (RuntimeException e) {
             seats.remove(side);
             throw e;
@@ -99,7 +97,24 @@ final class Turns implements Campaign.Runner, AutoCloseable {
         Traffic traffic = Traffic.of(load);
         int retained =
                 load == Load.FULL ? plan.size(traffic.retainedBytes()) : traffic.retainedBytes();
-        Lane lane = testbed.open(side, traffic.shape(), retained);
+        Lane lane =
+                testbed.open(
+                        side, side == Contender.READER ? Shape.READ : traffic.shape(), retained);
+        if (load.isBacklog()) {
+            lane.run(
+                    Turn.fill(
+                            plan.size(
+                                    load == Load.BACKLOG
+                                            ? BACKLOG_RECORDS
+                                            : SMALL_BACKLOG_RECORDS)));
+            WarmUp.untilCompiled(
+                    lane,
+                    side,
+                    plan.loadWarmSeconds(),
+                    seconds -> lane.ask(new Order.Consume(lane.stream(), seconds), seconds));
+            Rest.ofDisk();
+            return new Seat(lane, null, opened);
+        }
         Lane backlog = null;
         if (load == Load.COLD) {
             backlog = testbed.open(side, Shape.BULK, 0);
@@ -107,12 +122,17 @@ final class Turns implements Campaign.Runner, AutoCloseable {
         }
         // Retention must run from the first turn on, except where it only bounds the disk.
         long filled =
-                load == Load.SEARCH
+                load == Load.HEAVY
                         ? 0
                         : (long) Testbed.PARTITIONS * plan.size(traffic.retainedBytes());
         // The first record shows that the member has joined.
         lane.run(Turn.fill(1 + filled / Span.RECORD_BYTES));
-        lane.warm(traffic.rate(), load == Load.KEYED ? 2 * plan.seconds(load) : 1);
+        if (load == Load.KEYED) {
+            // Each partition must have had a record.
+            lane.warm(traffic.rate(), plan.seconds(load));
+        }
+        WarmUp.untilCompiled(
+                lane, side, plan.loadWarmSeconds(), seconds -> lane.warm(traffic.rate(), seconds));
         Rest.ofDisk();
         return new Seat(lane, backlog, opened);
     }
@@ -126,51 +146,37 @@ final class Turns implements Campaign.Runner, AutoCloseable {
 
     private Sample turn(Load load, Contender side) {
         Seat seat = seat(load, side);
-        double rate = Traffic.of(load).rate();
+
         if (load == Load.COLD) {
             PageCache.evict(
                     seat.lane.cluster().broker().data(),
                     file -> file.lastModified() >= seat.opened.toEpochMilli());
         }
         testbed.rest();
-        if (load == Load.HANDLED) {
-            seat.lane.recyclePages();
-        }
-        seat.lane.warm(rate, LEAD_IN_SECONDS);
         int seconds = load == Load.COLD ? LONGEST_READ_SECONDS : plan.seconds(load);
-        Map<Detail, Double> details =
-                load == Load.SEARCH
-                        ? search(seat.lane, side, seconds)
-                        : testbed.measure(
-                                seat.lane, Turn.of(Turn.Mode.COUNTED, rate, seconds), seat.backlog);
+        Order order =
+                load.isBacklog()
+                        ? new Order.Consume(seat.lane.stream(), seconds)
+                        : leadIn(load, seat, seconds);
+        Map<Detail, Double> details = testbed.measure(seat.lane, order, seconds).details();
+        if (load == Load.SMALL_BACKLOG) {
+            details.keySet().removeAll(Detail.OF_PAYLOAD);
+        }
         details.put(Detail.WARM_UP, plan.warmSeconds(load.part, side.host()));
         return new Sample(seat.lane.cluster().name(), details);
     }
 
-    /** Returns the figures of the fastest probe that has passed. */
-    private Map<Detail, Double> search(Lane lane, Contender side, int seconds) {
-        Map<Detail, Double> best = new EnumMap<>(Detail.class);
-        double highest =
-                RateSearch.highest(
-                        rates.getOrDefault(side, 0.0),
-                        rate -> {
-                            lane.recyclePages();
-                            lane.warm(rate, LEAD_IN_SECONDS / 3);
-                            Map<Detail, Double> probe =
-                                    testbed.measure(
-                                            lane, Turn.of(Turn.Mode.PROBE, rate, seconds), null);
-                            double p99 = Objects.requireNonNull(probe.get(Detail.P99));
-                            System.err.printf(
-                                    "    %s at %s: p99 %s%n",
-                                    side.title, Detail.RATE.text(rate), Detail.P99.text(p99));
-                            if (p99 < Turn.LIMIT_MS) {
-                                best.putAll(probe);
-                            }
-                            return p99 < Turn.LIMIT_MS;
-                        });
-        rates.put(side, highest);
-        best.put(Detail.RATE, highest);
-        return best;
+    /** Wakes the side, and returns the order for its turn. */
+    private static Order leadIn(Load load, Seat seat, int seconds) {
+        if (load == Load.HANDLED || load == Load.MEDIUM || load == Load.HEAVY) {
+            seat.lane.recyclePages();
+        }
+        double rate = Traffic.of(load).rate();
+        seat.lane.warm(rate, LEAD_IN_SECONDS);
+        Turn turn = Turn.of(Turn.Mode.COUNTED, rate, seconds);
+        return seat.backlog == null
+                ? new Order.Send(seat.lane.stream(), turn)
+                : new Order.CatchUp(seat.lane.stream(), turn, seat.backlog.stream());
     }
 
     @Override

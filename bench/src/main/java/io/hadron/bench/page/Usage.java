@@ -40,8 +40,7 @@ record Usage(
                 throw node.failed("of a broker ended under load");
             }
         }
-        Map<Long, Double> compilers = new HashMap<>();
-        broker.nodes().forEach(node -> compilers.putAll(ProcessStat.compilers(node.pid())));
+        Map<Long, Double> compilers = compilers(broker.nodes());
         double brokerCpu = broker.cpuSeconds();
         double clientCpu =
                 ProcessStat.of(client.pid())
@@ -77,9 +76,20 @@ record Usage(
     }
 
     double compilerCpuSince(Usage before) {
-        return compilers.entrySet().stream()
-                .mapToDouble(thread ->
-                        thread.getValue() - before.compilers.getOrDefault(thread.getKey(), 0.0))
+        return secondsBetween(before.compilers, compilers);
+    }
+
+    /** Returns the processor seconds of each compiler thread, by its id. */
+    static Map<Long, Double> compilers(List<Child> processes) {
+        Map<Long, Double> compilers = new HashMap<>();
+        processes.forEach(process -> compilers.putAll(ProcessStat.compilers(process.pid())));
+        return compilers;
+    }
+
+    static double secondsBetween(Map<Long, Double> before, Map<Long, Double> after) {
+        return after.entrySet().stream()
+                .mapToDouble(
+                        thread -> thread.getValue() - before.getOrDefault(thread.getKey(), 0.0))
                 .sum();
     }
 

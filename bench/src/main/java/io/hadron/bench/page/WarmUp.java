@@ -1,11 +1,13 @@
 package io.hadron.bench.page;
 
+import io.hadron.bench.compare.Child;
 import io.hadron.bench.sustain.Shape;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 import java.util.function.Function;
 
 /**
@@ -15,6 +17,11 @@ import java.util.function.Function;
 final class WarmUp {
     private static final double CYCLE_SECONDS = 30;
     private static final int RETAINED_BYTES = 32 << 20;
+
+    private static final double WINDOW_SECONDS = 3;
+
+    /** The compilers of all nodes and of the client together, which never quite stop. */
+    private static final double COMPILED_CORES = 0.08;
 
     private record Step(Contender side, Shape shape, double rate, int weight) {}
 
@@ -53,6 +60,31 @@ final class WarmUp {
         }
     }
 
+    /**
+     * Repeats a load until the compilers of the side's nodes and client have nearly stopped. If
+     * they have not by the limit, the turns run anyway, and {@link Doubts} names those that they
+     * disturb.
+     *
+     * @param load runs for the given seconds
+     */
+    static void untilCompiled(Lane lane, Contender side, double limitSeconds, DoubleConsumer load) {
+        List<Child> processes = new ArrayList<>(lane.cluster().broker().nodes());
+        processes.add(lane.client());
+        double spent = 0;
+        double cores;
+        do {
+            Map<Long, Double> before = Usage.compilers(processes);
+            long start = System.nanoTime();
+            load.accept(Math.min(WINDOW_SECONDS, limitSeconds));
+            double seconds = (System.nanoTime() - start) / 1e9;
+            cores = Usage.secondsBetween(before, Usage.compilers(processes)) / seconds;
+            spent += seconds;
+        } while (cores > COMPILED_CORES && spent < limitSeconds);
+        System.err.printf(
+                "  %s: compilers at %.0f %% of a core after %.0f s%n",
+                side.title, 100 * cores, spent);
+    }
+
     private static void each(
             List<Step> steps, List<RuntimeException> failures, Consumer<Step> action) {
         for (Step step : List.copyOf(steps)) {
@@ -78,6 +110,9 @@ final class WarmUp {
             boolean kafka = host == Contender.KAFKA;
             Contender second = kafka ? Contender.KAFKA_SYNC : Contender.KAFKA_CLIENT;
             steps.add(new Step(host, Shape.HANDLED, 0, 4));
+            if (!kafka) {
+                steps.add(new Step(Contender.READER, Shape.READ, 10_000, 1));
+            }
             steps.add(new Step(second, Shape.SINGLE, 0, kafka ? 1 : 3));
             steps.add(new Step(second, Shape.HANDLED, 10_000, kafka ? 1 : 3));
             steps.add(

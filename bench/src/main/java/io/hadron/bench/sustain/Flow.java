@@ -1,6 +1,7 @@
 package io.hadron.bench.sustain;
 
 import io.hadron.bench.load.Completion;
+import io.hadron.bench.load.Latency;
 import io.hadron.bench.load.LoadDriver;
 import io.hadron.bench.load.LoadSpec;
 import io.hadron.bench.load.Pace;
@@ -37,6 +38,7 @@ final class Flow implements AutoCloseable {
     private final Offsets offsets;
     private final Sender sender;
     private final @Nullable Handler handler;
+    private int groups;
 
     /**
      * Creates the stream, and connects.
@@ -61,7 +63,11 @@ final class Flow implements AutoCloseable {
         handler =
                 shape.hasHandler()
                         ? new Handler(
-                                driver.handlerReceiver(spec.consumption().group()), meter, sent)
+                                shape == Shape.READ
+                                        ? driver.reader()
+                                        : driver.handlerReceiver(spec.consumption().group()),
+                                meter,
+                                sent)
                         : null;
     }
 
@@ -88,10 +94,8 @@ final class Flow implements AutoCloseable {
     private void send(Turn turn, long start, BooleanSupplier over) throws InterruptedException {
         Pace pace = Pace.of(turn.rate(), start);
         boolean warm = turn.mode() == Turn.Mode.WARM;
-        long mostLate =
-                turn.mode() == Turn.Mode.PROBE ? late() + turn.records() / 100 : Long.MAX_VALUE;
         Completion untimed = handler == null ? new Ack(meter, offsets, 0) : meter::fail;
-        for (long i = 0; i < turn.records() && late() <= mostLate && !meter.hasFailed(); i++) {
+        for (long i = 0; i < turn.records() && !meter.hasFailed(); i++) {
             long due = pace.await(i);
             if (i > 0
                     && (over.getAsBoolean()
@@ -100,7 +104,7 @@ final class Flow implements AutoCloseable {
                 return;
             }
             boolean timed =
-                    shape == Shape.SINGLE || (shape == Shape.BULK && i % TIMED_AT_FULL_SPEED == 0);
+                    shape == Shape.SINGLE || (shape.isBulk() && i % TIMED_AT_FULL_SPEED == 0);
             sender.send(
                     payload.value(sent.getAndIncrement(), due),
                     timed ? new Ack(meter, offsets, due) : untimed);
@@ -112,31 +116,68 @@ final class Flow implements AutoCloseable {
         }
     }
 
-    private long late() {
-        return handler == null ? 0 : handler.late();
-    }
-
     /**
      * Reads and checks the whole stream. Returns the records a second.
      *
      * @param atEnd runs before the reader closes, which can take half a second
      */
     double readAll(Runnable atEnd) {
-        SequenceCheck check = new SequenceCheck(sent.get());
         try (Receiver reader = driver.reader()) {
             long start = System.nanoTime();
-            long progress = start;
-            while (!check.complete() && System.nanoTime() - progress < patience.toNanos()) {
-                if (reader.poll(check, Duration.ofSeconds(1)) > 0) {
-                    progress = System.nanoTime();
-                }
-            }
+            SequenceCheck check = new SequenceCheck(sent.get());
+            long end = drain(reader, check, sent.get());
             atEnd.run();
-            if (!check.arrival().exact()) {
-                throw new IllegalStateException("read back: " + check.arrival());
-            }
-            return sent.get() * NANOS / (progress - start);
+            requireExact(check);
+            return sent.get() * NANOS / (end - start);
         }
+    }
+
+    /**
+     * Lets one new group after the other consume the whole stream, until that has taken this long.
+     * A group is timed from the end of its first poll, since the time to join is not in question.
+     */
+    Slice consumeAll(double seconds) {
+        long records = 0;
+        long nanos = 0;
+        do {
+            String group = spec.consumption().group() + "-" + ++groups;
+            SequenceCheck check = new SequenceCheck(sent.get());
+            try (Receiver member = driver.handlerReceiver(group)) {
+                long start = drain(member, check, 1);
+                records += sent.get() - check.distinct();
+                nanos += drain(member, check, sent.get()) - start;
+                member.settle();
+            }
+            requireExact(check);
+            requireAcks(group);
+            driver.dropGroup(group);
+        } while (nanos < (long) (seconds * NANOS));
+        Latency untimed = new Latency(0, 0, 0, 0, 0);
+        return new Slice(records, nanos / NANOS, untimed, untimed);
+    }
+
+    /** Polls until this many records have arrived, or no more come. Returns when the last came. */
+    private long drain(Receiver receiver, SequenceCheck check, long records) {
+        long progress = System.nanoTime();
+        while (check.distinct() < records && System.nanoTime() - progress < patience.toNanos()) {
+            if (receiver.poll(check, Duration.ofSeconds(1)) > 0) {
+                progress = System.nanoTime();
+            }
+        }
+        return progress;
+    }
+
+    private static void requireExact(SequenceCheck check) {
+        if (!check.arrival().exact()) {
+            throw new IllegalStateException("read back: " + check.arrival());
+        }
+    }
+
+    private void requireAcks(String group) {
+        StoredAcks.check(driver, group)
+                .ifPresent(failure -> {
+                    throw failure;
+                });
     }
 
     /**
@@ -147,10 +188,9 @@ final class Flow implements AutoCloseable {
         if (handler != null) {
             handler.close();
             handler.verify(shape != Shape.SHARED);
-            StoredAcks.check(driver, spec.consumption().group())
-                    .ifPresent(failure -> {
-                        throw failure;
-                    });
+            if (shape != Shape.READ) {
+                requireAcks(spec.consumption().group());
+            }
         } else {
             // Half, since the size of a partition includes the headers of records and batches.
             long retained =

@@ -45,6 +45,8 @@ public final class FlowProcess {
                         new Order.Answer(flow(stream).run(turn), 0, "");
                 case Order.CatchUp(String stream, Turn turn, String backlog) ->
                         catchUp(flow(stream), turn, flow(backlog));
+                case Order.Consume(String stream, double seconds) ->
+                        new Order.Answer(flow(stream).consumeAll(seconds), 0, "");
                 case Order.Close(String stream) -> {
                     flow(stream).verify();
                     close(streams.remove(stream));

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A member of a group on its own thread. It times each record from when the record was due. */
+/** A consumer on its own thread. It times each record from when the record was due. */
 final class Handler implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(250);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
@@ -18,7 +18,7 @@ final class Handler implements AutoCloseable {
     private final Meter meter;
     private final AtomicLong sent;
     private final SequenceCheck check = new SequenceCheck(Integer.MAX_VALUE);
-    private final AtomicLong late = new AtomicLong();
+
     private final CompletableFuture<?> ended;
     private volatile boolean closing;
 
@@ -47,16 +47,8 @@ final class Handler implements AutoCloseable {
         if (sequence < 0 || sequence >= sent.get()) {
             throw new IllegalStateException("record " + sequence + " was never sent");
         }
-        if (taken >= TimeUnit.MILLISECONDS.toNanos(Turn.LIMIT_MS)) {
-            late.incrementAndGet();
-        }
         check.accept(partition, offset, value);
         meter.addTimed(taken);
-    }
-
-    /** Returns how many records have exceeded the limit of a probe. */
-    long late() {
-        return late.get();
     }
 
     /** Waits until this many records have arrived. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(Order.Open.class),
     @JsonSubTypes.Type(Order.Send.class),
     @JsonSubTypes.Type(Order.CatchUp.class),
+    @JsonSubTypes.Type(Order.Consume.class),
     @JsonSubTypes.Type(Order.Close.class)
 })
 public sealed interface Order {
@@ -35,12 +36,12 @@ public sealed interface Order {
             Map<String, String> topicConfig)
             implements Order {
         LoadSpec spec() {
-            boolean bulk = shape == Shape.BULK;
+            boolean bulk = shape.isBulk();
             return new LoadSpec(
                     new LoadSpec.Target(url, stream, partitions, 3, topicConfig),
                     new LoadSpec.Work(
                             1,
-                            1 << 10,
+                            shape == Shape.SMALL ? 100 : 1 << 10,
                             PayloadKind.RANDOM,
                             0,
                             Flow.PATIENCE,
@@ -68,6 +69,9 @@ public sealed interface Order {
 
     /** Runs a turn until a reader has read all of the stream {@code backlog}. */
     record CatchUp(String stream, Turn turn, String backlog) implements Order {}
+
+    /** Lets new groups consume all of the stream, one after the other, for about this long. */
+    record Consume(String stream, double seconds) implements Order {}
 
     /** Checks the stream, and disconnects. */
     record Close(String stream) implements Order {}

@@ -6,6 +6,10 @@ public enum Shape {
     SINGLE,
     /** A publisher without a consumer. */
     BULK,
+    /** Like {@link #BULK}, with records of 100 bytes. All others have 1 KiB. */
+    SMALL,
+    /** A reader without a group. */
+    READ,
     /** A member of a group acks each poll. */
     HANDLED,
     /** The member acks each record. With Kafka's client, it is in a share group. */
@@ -14,6 +18,10 @@ public enum Shape {
     KEYED;
 
     boolean hasHandler() {
-        return this != SINGLE && this != BULK;
+        return this != SINGLE && !isBulk();
+    }
+
+    boolean isBulk() {
+        return this == BULK || this == SMALL;
     }
 }

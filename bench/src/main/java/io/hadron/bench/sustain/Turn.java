@@ -7,17 +7,12 @@ package io.hadron.bench.sustain;
  * @param records the most records to send
  */
 public record Turn(Mode mode, double rate, double seconds, long records) {
-    /** The limit for the p99 of a probe. */
-    public static final int LIMIT_MS = 50;
-
     /** The reaction to a broker that falls behind. */
     public enum Mode {
         /** The sender waits for the handler, and stops on time. The latency has no meaning. */
         WARM,
         /** Each record that is due is sent, however late. */
-        COUNTED,
-        /** Like {@link #COUNTED}, but stops as soon as the p99 must exceed the limit. */
-        PROBE
+        COUNTED
     }
 
     public static Turn of(Mode mode, double rate, double seconds) {

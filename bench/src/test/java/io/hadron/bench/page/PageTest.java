@@ -61,7 +61,8 @@ class PageTest {
                 .startsWith("before")
                 .endsWith("after")
                 .doesNotContain("old")
-                .contains("| 3.00 ms | not measured | 2.00 ms |");
+                .contains(
+                        "- Median latency, one record at a time: 3.00 ms, against 2.00 for Kafka without sync.");
     }
 
     @Test
@@ -79,17 +80,54 @@ class PageTest {
 
     @Test
     void onePairIsNoHeadline() {
-        List<Round> rounds = List.of(pair(Subject.RATE, 120, 100));
+        List<Round> rounds = List.of(pair(Subject.CATCH_UP_SMALL, 120, 100));
 
         assertThat(new Page(rounds).markdown()).contains("| ahead |", "only 1 of 3 pairs");
         assertThat(Headlines.replace(README, rounds)).doesNotContain("120");
     }
 
     @Test
-    void aPeerWithoutAnyRateGivesNoRatio() {
-        List<Round> rounds = List.of(pair(Subject.RATE, 120, 0));
+    void theReadmeHasBothKindsOfWorkersAndNamesTheOneThatIsBehind() {
+        Round round =
+                new Round(
+                        Subject.WORKFLOWS,
+                        5,
+                        REAL,
+                        List.of(
+                                run(Contender.HADRON, 9_000),
+                                run(Contender.PYTHON, 800),
+                                run(Contender.RESTATE, 900),
+                                run(Contender.DBOS, 400)),
+                        "");
+        List<Round> rounds = List.of(round, round, round);
 
-        assertThat(new Page(rounds).markdown()).contains("| n/a |", "found no rate");
+        assertThat(Headlines.replace(README, rounds))
+                .contains("| Java: 9,000 workflows/s; Python: 800 | Restate: 900; DBOS: 400 |")
+                .containsOnlyOnce("\n- ")
+                .contains("Python workers: 800 workflows/s, against 900 for Restate.");
+        assertThat(new Page(rounds).markdown())
+                .contains(
+                        "| Restate: 900 workflows/s | 10.0 (10.0 to 10.0) | ahead |",
+                        "| 0.89 (0.89 to 0.89) | **behind** |");
+    }
+
+    @Test
+    void theRetiredRowRateNamesItsSuccessorsAndItsResultsAreNotShown(@TempDir Path dir)
+            throws IOException {
+        Results results = new Results(dir, null);
+        results.add(pair(Subject.RATE, 12_345, 100));
+        results.add(pair(Subject.P99_30K, 1, 1));
+
+        assertThat(dir.resolve("README.md")).content().doesNotContain("`rate`", "12,345");
+        assertThatThrownBy(command(dir, "--only=rate")::call)
+                .hasMessageContaining("p99_30k has saved results");
+    }
+
+    @Test
+    void aPeerWithoutAnyRateGivesNoRatio() {
+        List<Round> rounds = List.of(pair(Subject.CATCH_UP, 120, 0));
+
+        assertThat(new Page(rounds).markdown()).contains("| n/a |");
         assertThat(Chart.svg(rounds)).doesNotContain("NaN", "Infinity");
     }
 
@@ -133,11 +171,11 @@ class PageTest {
                         Doubts.of(
                                 List.of(
                                         new Round(Subject.IDLE, 300, REAL, runs, ""),
-                                        pair(Subject.RATE, 9, 7),
-                                        pair(Subject.RATE, 8, 8),
-                                        pair(Subject.RATE, 7, 9))))
+                                        pair(Subject.CATCH_UP, 9, 7),
+                                        pair(Subject.CATCH_UP, 8, 8),
+                                        pair(Subject.CATCH_UP, 7, 9))))
                 .containsExactly(
-                        "`rate`, Kafka without sync: still getting faster at the end.",
+                        "`catch_up`, Kafka without sync: still getting faster at the end.",
                         "`idle`, Hadron: still getting faster at the end; the resting clusters took 20 % of a core.",
                         "`idle`, Kafka without sync: the compilers took 30 % of a core; other load took more than 8 % of the machine in 1 of 1 runs.");
     }

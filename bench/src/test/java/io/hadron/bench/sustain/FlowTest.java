@@ -43,6 +43,20 @@ class FlowTest {
     }
 
     @Test
+    void eachGroupThatCatchesUpMustGetEveryRecord() throws InterruptedException {
+        try (Flow flow = open(Flow.PATIENCE)) {
+            flow.run(HUNDRED);
+            assertThat(flow.consumeAll(0).records())
+                    .as("the first poll, which has all here, is not timed")
+                    .isZero();
+
+            broker.doubles = sequence -> sequence == 150;
+            assertThatThrownBy(() -> flow.run(HUNDRED)).hasMessageContaining("1 duplicates");
+            assertThatThrownBy(() -> flow.consumeAll(0)).hasMessageContaining("1 duplicates");
+        }
+    }
+
+    @Test
     void aDuplicateDoesNotHideALoss() {
         broker.loses = sequence -> sequence == 7;
         broker.doubles = sequence -> sequence == 8;

@@ -21,6 +21,7 @@ class VersionTest {
                     packaging/bom/pom.xml                     | hadron-bom</artifactId>\\s+<version>
                     examples/spring/pom.xml                   | hadron-bom</artifactId>\\s+<version>
                     bench/connect-peer/pom.xml                | -peer</artifactId>\\s+<version>
+                    bench/dbos-peer/pom.xml                   | -peer</artifactId>\\s+<version>
                     bench/kafka-peer/pom.xml                  | -peer</artifactId>\\s+<version>
                     bench/nats-peer/pom.xml                   | -peer</artifactId>\\s+<version>
                     bench/rabbitmq-peer/pom.xml               | -peer</artifactId>\\s+<version>
