@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.control.share.Team;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -43,10 +44,14 @@ class FetchSessionSharesTest {
     }
 
     private List<FetchSession> fill(Team team) {
-        return IntStream.range(0, 20)
-                .mapToObj(i -> open(team.name() + i, team, 100))
-                .filter(Objects::nonNull)
-                .toList();
+        List<FetchSession> opened = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            FetchSession session = open(team.name() + i, team, 100);
+            if (session != null) {
+                opened.add(session);
+            }
+        }
+        return opened;
     }
 
     @Test
