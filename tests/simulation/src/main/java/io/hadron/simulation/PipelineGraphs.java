@@ -39,7 +39,7 @@ final class PipelineGraphs {
         this.maxParallel = dice.pick(List.of(2, 6, 30));
         this.history = dice.pick(List.of(0, 3, 10));
         this.maxAttempts = dice.pick(List.of(2, 3, 10));
-        this.timeout = Duration.ofMillis(dice.pick(List.of(200, 500)));
+        this.timeout = Duration.ofMillis(dice.pick(List.of(200, 500, 3_000)));
         this.ordered = dice.chance(0.4);
         this.letters = dice.chance(0.3);
     }

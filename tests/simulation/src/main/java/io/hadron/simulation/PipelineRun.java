@@ -121,6 +121,7 @@ final class PipelineRun {
                                         .setAt(at)
                                         .setStage(stage)
                                         .setWorker(stage + i)
+                                        .setPulls(dice.chance(0.35))
                                         .setWindow(dice.between(2, 8))
                                         .build(),
                                 stage.equals("left") ? poison : 0));

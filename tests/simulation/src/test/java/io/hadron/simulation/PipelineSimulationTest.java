@@ -22,7 +22,8 @@ class PipelineSimulationTest extends SimulatedMode {
                                 "open transaction passed",
                                 "payloads moved",
                                 "pipeline deleted",
-                                "state copied")));
+                                "state copied",
+                                "task taken ahead")));
     }
 
     @Override

@@ -1,12 +1,14 @@
 package io.hadron.simulation.client;
 
 import com.google.protobuf.MessageLite;
+import io.hadron.history.Observation;
 import io.hadron.history.Observation.StageAnswered;
 import io.hadron.history.Observation.StageCompleted;
 import io.hadron.history.Observation.StageDelayed;
 import io.hadron.history.Observation.StageTask;
 import io.hadron.history.Observation.Step;
 import io.hadron.proto.wire.StageOpenRequest;
+import io.hadron.proto.wire.StageOpened;
 import io.hadron.proto.wire.TaskHead;
 import io.hadron.proto.wire.TaskOutput;
 import io.hadron.proto.wire.TaskPush;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimWorker {
     private static final int SIGN_OF_LIFE_MS = 600;
+    private static final int LONGEST_WORK_MS = 4_000;
     private final Surroundings around;
     private final Dice dice;
     private final long partition;
@@ -84,11 +87,26 @@ public final class SimWorker {
             }
         } else if (around.now() - signedMs > SIGN_OF_LIFE_MS) {
             signedMs = around.now();
-            link.report(TaskReportRequest.getDefaultInstance(), List.of(), (_, _) -> {});
+            demand(link);
         }
     }
 
+    private void demand(PipelineLink from) {
+        from.report(withDemand().build(), List.of(), (_, _) -> {});
+    }
+
+    /** A worker that pulls asks with each request, and lets the leader take its tasks ahead. */
+    private TaskReportRequest.Builder withDemand() {
+        TaskReportRequest.Builder message = TaskReportRequest.newBuilder();
+        return request.getPulls()
+                ? message.setDemand(request.getWindow()).setTakeId(1).setTakeDue(true)
+                : message;
+    }
+
     private void heard(MessageLite header, List<ByteBuffer> batches) {
+        if (header instanceof StageOpened && request.getPulls()) {
+            demand(Objects.requireNonNull(link));
+        }
         if (!(header instanceof TaskPush push)) {
             return;
         }
@@ -136,7 +154,10 @@ public final class SimWorker {
         void begin() {
             if (misbehaves(0.02)) {
                 send(report(TaskReportKind.TASK_RETURN), List.of(), _ -> {});
-            } else if (head.getConfirm()) {
+            } else if (head.getTakeId() != 0 && !head.getConfirm()) {
+                around.history().add(new Observation.Reached("task taken ahead"));
+                work();
+            } else if (head.getConfirm() || request.getPulls()) {
                 send(
                         report(TaskReportKind.TASK_TAKE_DURABLY),
                         List.of(),
@@ -160,7 +181,11 @@ public final class SimWorker {
             if (slow && dice.chance(0.3)) {
                 send(report(TaskReportKind.TASK_EXTEND).setDelayMs(1_000), List.of(), _ -> {});
             }
-            later(dice.between(0, slow ? 3 * (int) shape.getTimeoutMs() : 8), this::end);
+            later(
+                    dice.between(
+                            0,
+                            slow ? Math.min(3 * (int) shape.getTimeoutMs(), LONGEST_WORK_MS) : 8),
+                    this::end);
         }
 
         private void end() {
@@ -207,10 +232,7 @@ public final class SimWorker {
         private void send(
                 TaskReport.Builder report, List<String> values, Consumer<Boolean> accepted) {
             from.report(
-                    TaskReportRequest.newBuilder()
-                            .addReports(report)
-                            .setAfterOutputs(dice.chance(0.2))
-                            .build(),
+                    withDemand().addReports(report).setAfterOutputs(dice.chance(0.2)).build(),
                     values,
                     (header, _) -> {
                         if (header instanceof TaskReportResponse response) {
