@@ -25,22 +25,6 @@ import java.util.function.Function;
 public final class HadronStarter implements Starter {
     private static final int TASKS_IN_FLIGHT = 256;
     private static final Duration POLL = Duration.ofSeconds(1);
-    private static final String DOCUMENTS =
-            """
-            {kind: Stream, metadata: {name: %1$s}, spec: {partitions: %2$s, replicas: %2$s}}
-            ---
-            {kind: Stream, metadata: {name: %1$s-results}, spec: {partitions: %2$s, replicas: %2$s}}
-            ---
-            kind: Pipeline
-            metadata: {name: %1$s}
-            spec:
-              input: %1$s
-              start: first
-              stages:
-                - {name: a, outputs: [{name: out}]}
-                - {name: b, dependencies: [a.out], outputs: [{name: out}]}
-                - {name: c, dependencies: [b.out], outputs: [{name: out, stream: %1$s-results}]}
-            """;
 
     private final HadronClient client;
     private final String pipeline;
@@ -51,7 +35,7 @@ public final class HadronStarter implements Starter {
     private HadronStarter(HadronClient client, String pipeline, int nodes) {
         this.client = client;
         this.pipeline = pipeline;
-        client.admin().apply(ChangeSet.of("bench", DOCUMENTS.formatted(pipeline, nodes)));
+        client.admin().apply(ChangeSet.of("bench", documents(pipeline, nodes)));
         publisher =
                 client.publisher(
                         pipeline, PublisherOptions.defaults().withBatchDelay(Duration.ZERO));
@@ -71,6 +55,25 @@ public final class HadronStarter implements Starter {
             starter.work("c", task -> task.input("b.out"));
         }
         WorkflowLoad.serve(starter);
+    }
+
+    private static String documents(String pipeline, int nodes) {
+        return """
+        {kind: Stream, metadata: {name: %1$s}, spec: {partitions: %2$s, replicas: %2$s}}
+        ---
+        {kind: Stream, metadata: {name: %1$s-results}, spec: {partitions: %2$s, replicas: %2$s}}
+        ---
+        kind: Pipeline
+        metadata: {name: %1$s}
+        spec:
+          input: %1$s
+          start: first
+          stages:
+            - {name: a, outputs: [{name: out}]}
+            - {name: b, dependencies: [a.out], outputs: [{name: out}]}
+            - {name: c, dependencies: [b.out], outputs: [{name: out, stream: %1$s-results}]}
+        """
+                .formatted(pipeline, nodes);
     }
 
     private void work(String stage, Function<StageTask, Message> input) {
