@@ -20,7 +20,7 @@ class DormantSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(51, 10);
+        return List.of(294, 30);
     }
 
     @Test

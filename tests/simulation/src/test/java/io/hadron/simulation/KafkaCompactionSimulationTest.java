@@ -26,6 +26,6 @@ class KafkaCompactionSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(101, 1);
+        return List.of(295, 280);
     }
 }

@@ -19,6 +19,6 @@ class LoopSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(49, 40, 34, 4);
+        return List.of(232, 92, 6);
     }
 }

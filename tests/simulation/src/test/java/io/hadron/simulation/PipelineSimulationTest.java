@@ -28,6 +28,6 @@ class PipelineSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(15, 16);
+        return List.of(44, 113, 286);
     }
 }

@@ -31,8 +31,8 @@ class PlainSimulationTest extends SimulatedMode {
     @Override
     List<Integer> pinned() {
         return List.of(
-                524, 632, 613, 59, 188, 619, 223, 407, 621, 41, 13, 227, 25, 372, 55, 28, 282, 659,
-                100, 76, 622, 496);
+                537, 287, 223, 188, 619, 118, 59, 438, 73, 67, 41, 55, 574, 571, 659, 100, 282, 391,
+                641, 622, 496);
     }
 
     @Override

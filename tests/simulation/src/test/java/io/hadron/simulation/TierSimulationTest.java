@@ -20,7 +20,7 @@ class TierSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(237, 93, 161, 56, 381, 292, 147, 382);
+        return List.of(237, 93, 116, 56, 381, 255, 320, 382);
     }
 
     @Test

@@ -21,6 +21,6 @@ class TransactionSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(17, 80, 116, 120, 110, 160);
+        return List.of(228, 17, 285, 198, 253, 120);
     }
 }
