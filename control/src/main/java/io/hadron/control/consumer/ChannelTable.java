@@ -168,6 +168,7 @@ public final class ChannelTable {
                         .setKnowsTakes(true)
                         .setKnowsReturns(true)
                         .setKnowsLater(true)
+                        .setAnswersUnawaited(true)
                         .setAckTimeoutMs(directory.ackTimeoutMs(channel.group()))
                         .setPulls(channel.pulls())
                         .build());

@@ -48,9 +48,6 @@ final class LeadingMachine {
     /** From this feature level on, attempts count when messages are taken. */
     private static final int TAKES_LEVEL = 2;
 
-    /** A hand-out and its take wait at least this long for their ack. */
-    private static final long LEAST_HOLD_MS = 50;
-
     /** The following groups that the last install has found paused. */
     final Set<ObjectId> pausedAtSource = new TreeSet<>();
 
@@ -320,10 +317,7 @@ final class LeadingMachine {
         if (step.effects().isEmpty() && !step.entries().isEmpty()) {
             entries.need(Urgency.AWAITED);
         } else if (!step.entries().isEmpty()) {
-            entries.holdAtMost(
-                    Math.max(
-                            LEAST_HOLD_MS,
-                            pace.holdMs(GroupSpec.DEFAULT_COMMIT_WITHIN.toMillis())));
+            entries.holdAtMost(pace.holdMs(GroupSpec.DEFAULT_COMMIT_WITHIN.toMillis()));
         }
         if (!delivers) {
             batches.forEach(batch -> batch.payload().release());

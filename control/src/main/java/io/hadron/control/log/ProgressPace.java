@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * a node; thread-safe.
  */
 public final class ProgressPace {
-    private static final long SHORTEST_MS = 20;
+    private static final long SHORTEST_MS = 100;
     private static final long SLOT_MS = 5;
 
     /** After its append, progress may wait this long for a message and a sync to share. */

@@ -87,7 +87,7 @@ class TimedProgressTest extends OnePartition {
     @Test
     void manyPartitionsHoldTheirProgressLongerButWithinTheGroupsTime() {
         ProgressPace pace = new ProgressPace();
-        assertThat(pace.holdMs(1_000)).isEqualTo(20);
+        assertThat(pace.holdMs(1_000)).isEqualTo(100);
         pace.count(100);
         assertThat(pace.holdMs(1_000)).isEqualTo(500);
         pace.count(900);

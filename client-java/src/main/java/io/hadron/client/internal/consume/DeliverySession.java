@@ -71,6 +71,7 @@ final class DeliverySession implements PartitionChannel.LeaderSession {
         reportsTakes = answer.getKnowsTakes();
         knowsReturns = answer.getKnowsReturns();
         knowsLater = answer.getKnowsLater();
+        settlements.answersUnawaited(answer.getAnswersUnawaited());
         if (answer.hasAckTimeoutMs()) {
             ackTimeoutMs = OptionalLong.of(answer.getAckTimeoutMs());
         }

@@ -46,6 +46,8 @@ final class SettleSender {
     /** Whether the node may have answered acks that are not durable yet. */
     private boolean unconfirmed;
 
+    private boolean answersUnawaited;
+
     private long lastSendNanos = System.nanoTime() - GAP_NANOS;
     private long channel;
 
@@ -58,6 +60,10 @@ final class SettleSender {
                 new LockedSettlements(
                         connection.loop(),
                         settling -> afterAdd(queue.add(settling), settling.count(), 0));
+    }
+
+    void answersUnawaited(boolean atOnce) {
+        answersUnawaited = atOnce;
     }
 
     void channel(long id) {
@@ -129,9 +135,10 @@ final class SettleSender {
                     .schedule(sendSettlements, GAP_NANOS - sinceLast, TimeUnit.NANOSECONDS);
             return;
         }
-        // Late answers must not use up the requests, since those also return credit.
-        SettleQueue.Parcel parcel =
-                queue.drain(channel, requests < MAX_REQUESTS / 2 && settledActions.isEmpty());
+        // The late answers of an older node must not use up the requests, since those also return
+        // credit.
+        boolean hasRoom = answersUnawaited || requests < MAX_REQUESTS / 2;
+        SettleQueue.Parcel parcel = queue.drain(channel, hasRoom && settledActions.isEmpty());
         if (parcel != null) {
             lastSendNanos = System.nanoTime();
             unconfirmed =
