@@ -12,7 +12,7 @@ final class Chart {
     private static final int MARGIN = 10;
     private static final int TITLES_X = 20;
     private static final int BARS_X = 470;
-    private static final int BARS_WIDTH = 200;
+    private static final int BARS_WIDTH = 185;
     private static final int VERDICTS_X = 746;
 
     private final StringBuilder svg = new StringBuilder();
