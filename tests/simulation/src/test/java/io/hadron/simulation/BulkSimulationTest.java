@@ -19,7 +19,7 @@ class BulkSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(13);
+        return List.of(48);
     }
 
     @Override

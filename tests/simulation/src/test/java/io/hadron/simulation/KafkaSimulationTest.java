@@ -24,6 +24,6 @@ class KafkaSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(101, 228);
+        return List.of(101, 17);
     }
 }

@@ -31,8 +31,8 @@ class PlainSimulationTest extends SimulatedMode {
     @Override
     List<Integer> pinned() {
         return List.of(
-                537, 287, 223, 188, 619, 118, 59, 438, 73, 67, 41, 55, 574, 571, 659, 100, 282, 391,
-                641, 622, 496);
+                524, 322, 632, 287, 188, 436, 619, 407, 59, 41, 227, 55, 28, 571, 659, 282, 622,
+                453, 281, 391, 448);
     }
 
     @Override

@@ -21,6 +21,6 @@ class TransactionSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(228, 17, 285, 198, 253, 120);
+        return List.of(71, 17, 19, 120, 116, 160);
     }
 }
