@@ -301,7 +301,7 @@ public final class ReplicaLog {
         }
     }
 
-    /** Whether a log of this node has lately expected a handover. */
+    /** True if a log of this node has lately expected a handover. */
     public boolean isHandingOver() {
         return services.held().isPaused(shard.nanoTime());
     }

@@ -66,7 +66,7 @@ final class GroupState {
         return Math.max(reserved, head + ConsumerLimits.LEAST_RESERVED);
     }
 
-    /** Whether the reservation exceeds the one that needs no entry. */
+    /** True if the reservation exceeds the one that needs no entry. */
     boolean hasReservation() {
         return reserved > head + ConsumerLimits.LEAST_RESERVED;
     }

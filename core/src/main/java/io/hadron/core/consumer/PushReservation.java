@@ -45,12 +45,12 @@ final class PushReservation {
         uncertainTo = Math.min(recordsEnd, committedTo);
     }
 
-    /** Whether an earlier leader may have pushed the offset without a committed entry. */
+    /** True if an earlier leader may have pushed the offset without a committed entry. */
     boolean isUncertain(long offset) {
         return offset < uncertainTo;
     }
 
-    /** Whether the offsets below {@code end} may be pushed before the commit of their delivery. */
+    /** True if the offsets below {@code end} may be pushed before the commit of their delivery. */
     boolean covers(long end) {
         return end <= committedTo;
     }

@@ -117,7 +117,7 @@ public record GroupSpec(
         return !commitWithin.equals(DEFAULT_COMMIT_WITHIN);
     }
 
-    /** Whether messages wait for the acks of earlier ones. */
+    /** True if messages wait for the acks of earlier ones. */
     public boolean isOrdered() {
         return ordering != Ordering.NONE || delivery.maxInFlight() == 1;
     }

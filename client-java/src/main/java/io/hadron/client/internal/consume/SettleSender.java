@@ -43,7 +43,7 @@ final class SettleSender {
     private volatile boolean open = true;
     private int requests;
 
-    /** Whether the node may have answered acks that are not durable yet. */
+    /** True if the node may have answered acks that are not durable yet. */
     private boolean unconfirmed;
 
     private boolean answersUnawaited;

@@ -10,7 +10,7 @@ public record SimGroup(ObjectId id, DeliveryPolicy policy) {
 
     static final int BULK_MESSAGES = 1_000;
 
-    /** Whether members take hundreds of messages at a time. */
+    /** True if members take hundreds of messages at a time. */
     public boolean isBulk() {
         return policy.maxInFlight() == BULK_MESSAGES;
     }

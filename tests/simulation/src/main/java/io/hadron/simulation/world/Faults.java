@@ -43,7 +43,7 @@ public final class Faults {
         }
     }
 
-    /** Whether a process dies right after a large push, before it has logged the delivery. */
+    /** True if a process dies right after a large push, before it has logged the delivery. */
     public boolean diesAfterPush() {
         return !healed && dice.chance(0.15);
     }
