@@ -272,7 +272,7 @@ public sealed interface MetadataCommand
     /**
      * Gives up the majority of a partition's established set and continues with the copy of one
      * node, whatever that copy holds. Refused while a majority is up. An audit record is written.
-     * After an unknown outcome, look at the state before sending the command again.
+     * Repeating the command with the same time changes nothing, and succeeds again.
      *
      * @param leader a node that is up and holds the control group
      * @param timeMs the time on the sender's clock, in milliseconds since 1970

@@ -217,6 +217,13 @@ final class TermApplier {
 
     MetadataOutcome apply(ForceRecovery command) {
         GroupPair pair = editor.pair(command.group());
+        if (pair != null && isRepeated(command, pair)) {
+            // A refusal would tell the operator that nothing was given up.
+            return new MetadataOutcome.RecoveryForced(
+                    pair.groups().stream()
+                            .map(group -> new GroupTerm(group.id(), group.term()))
+                            .toList());
+        }
         Problem problem = problem(pair, command);
         if (pair == null || problem != null) {
             return new MetadataOutcome.Rejected(
@@ -241,6 +248,17 @@ final class TermApplier {
                         kept.size() == 1 ? describe(pair, command.leader()) : describe(pair, kept),
                         command.reason()));
         return new MetadataOutcome.RecoveryForced(terms);
+    }
+
+    private boolean isRepeated(ForceRecovery command, GroupPair pair) {
+        String subject = OnlyCopies.name(editor.state(), pair.data()) + ":";
+        return pair.member(command.group()).term() > command.expectedTerm()
+                && pair.isMember(command.leader())
+                && editor.state().audit().stream()
+                        .anyMatch(record ->
+                                record.action() == AuditRecord.Action.FORCED_RECOVERY
+                                        && record.timeMs() == command.timeMs()
+                                        && record.text().startsWith(subject));
     }
 
     private String describe(GroupPair pair, List<NodeId> kept) {

@@ -94,6 +94,23 @@ class ForceRecoveryTest {
         assertThat(group().unsure()).isEmpty();
     }
 
+    /** The controller repeats a command whose answer is late. */
+    @Test
+    void aRepeatedCommandGetsTheFirstAnswer() {
+        cluster(2, 0);
+        rig.lose(node(2));
+        ForceRecovery command = force(1);
+        MetadataOutcome first = rig.scene.run(command);
+        ControlGroup recovered = group();
+
+        assertThat(rig.scene.run(command)).isInstanceOf(RecoveryForced.class).isEqualTo(first);
+        assertThat(group()).isEqualTo(recovered);
+        assertThat(rig.scene.state.audit()).hasSize(1);
+
+        var later = new ForceRecovery(command.group(), command.expectedTerm(), node(1), "fire", 10);
+        assertThat(rig.scene.refused(later)).containsExactly(ProblemCode.RECOVERY_NOT_POSSIBLE);
+    }
+
     @Test
     void aSetOfTwoThatRecoversByItselfIsLeftAlone() {
         cluster(2, 1);
