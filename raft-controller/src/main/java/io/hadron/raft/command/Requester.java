@@ -4,8 +4,10 @@ import io.hadron.raft.host.RaftSettings;
 import io.hadron.raft.peer.LeaderLink;
 import io.hadron.raft.peer.RaftView;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -53,6 +55,11 @@ public final class Requester implements AutoCloseable {
     private final AtomicLong callIds = new AtomicLong();
     private final AtomicInteger pending = new AtomicInteger();
     private final Queue<Attempt> open = new ConcurrentLinkedQueue<>();
+
+    /** Reads that wait for the requester's thread, by their timeout. */
+    private final Map<Long, CompletableFuture<RaftClientReply>> plannedReads =
+            new ConcurrentHashMap<>();
+
     private final ScheduledThreadPoolExecutor thread =
             new ScheduledThreadPoolExecutor(
                     1, Thread.ofPlatform().daemon().name("crc-submit").factory());
@@ -86,11 +93,33 @@ public final class Requester implements AutoCloseable {
     }
 
     /**
-     * Waits until this node has all that was committed before the call. Ratis lets a read join a
-     * round of heartbeats that is under way, whose late replies may be older than an election. A
-     * second read gets a round that began later.
+     * Waits until this node has all that was committed before the call. Calls share a read that has
+     * not begun yet, because gRPC may start a thread for each answer of a burst.
      */
     public CompletableFuture<RaftClientReply> read(long timeoutMs) {
+        CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        CompletableFuture<RaftClientReply> own =
+                turn.thenCompose(_ -> {
+                    plannedReads.remove(timeoutMs);
+                    return readTwice(timeoutMs);
+                });
+        CompletableFuture<RaftClientReply> shared = plannedReads.putIfAbsent(timeoutMs, own);
+        if (shared != null) {
+            return shared.copy();
+        }
+        try {
+            thread.execute(() -> turn.complete(true));
+        } catch (RejectedExecutionException stopped) {
+            turn.complete(true); // the read fails at once
+        }
+        return own.copy();
+    }
+
+    /**
+     * Ratis lets a read join a round of heartbeats that is under way, whose late replies may be
+     * older than an election. A second read gets a round that began later.
+     */
+    private CompletableFuture<RaftClientReply> readTwice(long timeoutMs) {
         long startNanos = System.nanoTime();
         return readOnce(timeoutMs)
                 .thenCompose(_ ->

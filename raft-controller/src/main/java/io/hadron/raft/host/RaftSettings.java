@@ -31,6 +31,9 @@ public final class RaftSettings {
     /** Largest number of commands that wait for an answer. */
     public static final int MAX_PENDING = 4_096;
 
+    /** These threads wait only for a lock, and one of them for a transfer of the leadership. */
+    private static final int SERVER_THREADS = 4;
+
     private static final long ALONE_MS = 50;
     private static final long STAGING_MS = 10_000;
     private static final long NEVER_MS = TimeUnit.DAYS.toMillis(100_000);
@@ -61,6 +64,9 @@ public final class RaftSettings {
         setLog(p);
         setSnapshots(p, config.timing());
         setNetwork(p, config);
+        // By default, a burst of reads starts a thread for each.
+        RaftServerConfigKeys.ThreadPool.setServerCached(p, false);
+        RaftServerConfigKeys.ThreadPool.setServerSize(p, SERVER_THREADS);
         return p;
     }
 

@@ -1,6 +1,10 @@
 package io.hadron.raft.transport;
 
 import io.hadron.raft.ControllerTls;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
@@ -18,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * class by its name.
  */
 public final class PromptRpcType implements RpcType {
+    private static final int HANDLERS = 8;
+
     /**
      * The parameters of this transport, for a node's server and for the connections that it dials.
      */
@@ -30,8 +36,24 @@ public final class PromptRpcType implements RpcType {
         // gRPC's own TLS would refuse plain connections in every mode.
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (server, _) -> SilentConnections.limit(server.sslContext(null), secured));
+                (server, _) ->
+                        SilentConnections.limit(server.sslContext(null), secured)
+                                .executor(handlers()));
         return parameters;
+    }
+
+    /** gRPC's own pool has no limit. These threads end when idle, so nothing has to close them. */
+    private static Executor handlers() {
+        var pool =
+                new ThreadPoolExecutor(
+                        HANDLERS,
+                        HANDLERS,
+                        10,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        Thread.ofPlatform().daemon().name("crc-handler-", 0).factory());
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     @Override

@@ -13,11 +13,15 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.raft.ControllerConfig.Mode;
 import io.hadron.raft.ControllerConfig.Timing;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -77,6 +81,26 @@ class ControllerClusterTest {
             cut.all();
 
             assertThat(leader.fresh()).failsWithin(Duration.ofSeconds(1));
+        }
+    }
+
+    /** A node that starts asks once for each of its partitions. */
+    @Test
+    void aBurstOfReadsTakesFewThreads() throws Exception {
+        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.CALM, 3, 0)) {
+            var follower = cluster.controller(cluster.follower());
+            cluster.assertEqualStates();
+            ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+            int before = threads.getThreadCount();
+            threads.resetPeakThreadCount();
+
+            CompletableFuture.allOf(
+                            Stream.generate(() -> follower.fresh().toCompletableFuture())
+                                    .limit(2_000)
+                                    .toArray(CompletableFuture<?>[]::new))
+                    .get();
+
+            assertThat(threads.getPeakThreadCount() - before).isLessThan(20);
         }
     }
 
