@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports commits to the owner of a log. While replicas read from disk to catch up, reports are
@@ -27,7 +28,10 @@ final class CommitNews {
     private final Shard shard;
     private final DiskReads copies;
     private final LongSupplier nanoTime;
-    private final Deque<Held> held = new ArrayDeque<>(0);
+
+    /** Null until the first delay, which most logs never have. */
+    private @Nullable Deque<Held> held;
+
     private boolean scheduled;
 
     /** End offset and time of the append whose commit is being timed; an end of 0 means none. */
@@ -73,9 +77,12 @@ final class CommitNews {
 
     private void tell(Runnable news) {
         long wait = tookNanos == 0 ? 0 : (long) (copies.pressure() * tookNanos);
-        if (held.isEmpty() && wait < SHORTEST_NANOS) {
+        if (first() == null && wait < SHORTEST_NANOS) {
             news.run();
         } else {
+            if (held == null) {
+                held = new ArrayDeque<>();
+            }
             held.add(new Held(nanoTime.getAsLong() + Math.min(wait, LONGEST_NANOS), news));
             schedule();
         }
@@ -85,14 +92,17 @@ final class CommitNews {
     void tellAll() {
         timedEnd = 0;
         tookNanos = 0;
-        Held next;
-        while ((next = held.poll()) != null) {
-            next.news.run();
+        while (held != null && !held.isEmpty()) {
+            held.remove().news.run();
         }
     }
 
+    private @Nullable Held first() {
+        return held == null ? null : held.peek();
+    }
+
     private void schedule() {
-        Held first = held.peek();
+        Held first = first();
         if (first != null && !scheduled) {
             scheduled = true;
             long nanos = first.dueNanos - nanoTime.getAsLong();
@@ -103,10 +113,8 @@ final class CommitNews {
     private void due() {
         scheduled = false;
         long now = nanoTime.getAsLong() + SHORTEST_NANOS;
-        Held first;
-        while ((first = held.peek()) != null && first.dueNanos - now <= 0) {
-            held.remove();
-            first.news.run();
+        while (held != null && !held.isEmpty() && held.element().dueNanos - now <= 0) {
+            held.remove().news.run();
         }
         schedule();
     }

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds batches that reach a new leader before it is ready. A fail-over takes tens of milliseconds
@@ -34,8 +35,9 @@ final class BatchesAwaitingTerm {
     private final Shard shard;
     private final BooleanSupplier coming;
     private final Consumer<ProduceCall> then;
-    private final Deque<HeldCall> calls = new ArrayDeque<>(0);
-    private boolean checked;
+
+    /** Null while no check is scheduled, which is nearly always. */
+    private @Nullable Deque<HeldCall> calls;
 
     /**
      * @param coming whether the leader is still expected to be ready soon
@@ -57,36 +59,38 @@ final class BatchesAwaitingTerm {
     /** Takes over the call, or returns false if there is no room for it. */
     boolean add(ProduceCall call, boolean dormant) {
         long nowNanos = shard.nanoTime();
-        if (calls.size() >= MOST || !budget.tryTake(team, call.batch().sizeBytes())) {
+        if ((calls != null && calls.size() >= MOST)
+                || !budget.tryTake(team, call.batch().sizeBytes())) {
             return false;
         }
         long longest =
                 nowNanos + TimeUnit.MILLISECONDS.toNanos(dormant ? LONGEST_WAKE_MS : LONGEST_MS);
         long deadline = call.deadlineNanos(nowNanos);
-        calls.add(new HeldCall(call, deadline - longest < 0 ? deadline : longest, deadline));
-        if (!checked) {
-            checked = true;
+        if (calls == null) {
+            calls = new ArrayDeque<>();
             shard.schedule(CHECK_MS, this::check);
         }
+        calls.add(new HeldCall(call, deadline - longest < 0 ? deadline : longest, deadline));
         return true;
     }
 
     private void check() {
-        HeldCall first = calls.peekFirst();
+        HeldCall first = calls == null ? null : calls.peekFirst();
         // When one call must go, all go: a producer must not get the answer to a later batch first.
         if (first != null
                 && (first.untilNanos() - shard.nanoTime() <= 0 || !coming.getAsBoolean())) {
             drain();
         }
-        checked = !calls.isEmpty();
-        if (checked) {
+        if (calls == null || calls.isEmpty()) {
+            calls = null;
+        } else {
             shard.schedule(CHECK_MS, this::check);
         }
     }
 
     /** Hands over all held calls. */
     void drain() {
-        while (!calls.isEmpty()) {
+        while (calls != null && !calls.isEmpty()) {
             HeldCall first = calls.removeFirst();
             budget.give(team, first.call().batch().sizeBytes());
             then.accept(first.call().until(first.deadlineNanos(), shard.nanoTime()));

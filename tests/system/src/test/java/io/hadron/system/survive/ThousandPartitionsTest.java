@@ -71,7 +71,12 @@ class ThousandPartitionsTest {
     @Test
     void anIdlePartitionNeedsNoMoreHeapThanNodesAssume() throws Exception {
         int partitions = 4_000;
-        try (RealNode node = new RealNode(data).jvm("-XX:+UseCompactObjectHeaders").start();
+        // A full collection otherwise leaves some dead objects, which the histogram counts.
+        try (RealNode node =
+                        new RealNode(data)
+                                .jvm("-XX:+UseCompactObjectHeaders")
+                                .jvm("-XX:MarkSweepDeadRatio=0")
+                                .start();
                 HadronClient client = HadronClient.connect(node.url())) {
             createAndAwait(client, "first", 10);
             long before = liveHeap(node);
