@@ -133,7 +133,7 @@ final class ConnectorStatus {
             return "Worker " + matching.getFirst().name() + " cannot run it: " + error().orElse("");
         }
         return (live.isEmpty()
-                        ? "No worker lives in its namespace."
+                        ? "No worker is running in its namespace."
                         : "No live worker has the labels " + connector.spec().workers() + ".")
                 + " Start one: "
                 + Selector.command(connector);

@@ -86,7 +86,7 @@ public record Staff(
     private static @Nullable String obstacle(
             Document job, List<Report> matching, List<Report> able) {
         if (matching.isEmpty()) {
-            return "No matching worker lives. Start one: " + Selector.command(job);
+            return "No matching worker is running. Start one: " + Selector.command(job);
         }
         if (able.isEmpty()) {
             Report worker = matching.getFirst();

@@ -82,7 +82,7 @@ class ConnectorStatusTest {
                 .startsWith("PARKED")
                 .contains("b.txt: down")
                 .endsWith("hadron connector retry shop/inbox");
-        assertThat(told(IDLE, 10_000, PARKED)).startsWith("HALTED No worker lives");
+        assertThat(told(IDLE, 10_000, PARKED)).startsWith("HALTED No worker is running");
     }
 
     @Test
