@@ -52,6 +52,7 @@ public final class GroupText {
                 + (group.mirror() ? ", follows the source" : "")
                 + "\n  lag: "
                 + lag(group.figures())
+                + (waitsForMember(group) ? "; no consumer is connected" : "")
                 + "\n  dead letters: "
                 + (deadLetter.isEmpty() ? "none kept" : "to " + deadLetter)
                 + stuck(rows)
@@ -92,6 +93,14 @@ public final class GroupText {
                 + Plural.of(group.lag(), "message")
                 + ", "
                 + Figures.age(orZero(group.lagMs()));
+    }
+
+    private static boolean waitsForMember(GroupDetails group) {
+        GroupFigures figures = group.figures();
+        return !group.mirror()
+                && figures.complete()
+                && orZero(figures.lag()) > 0
+                && orZero(figures.members()) == 0;
     }
 
     /** Returns the reasons why dead letters are not copied; empty = none are waiting. */

@@ -374,8 +374,14 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                                 ? ""
                                 : "; the group waits for transaction "
                                         + TransactionIds.text(transaction))
-                        + (ahead.paused() ? "; the group is paused" : ""),
+                        + (ahead.paused() ? "; the group is paused" : "")
+                        + (lacksMember() ? "; no consumer is connected" : ""),
                 transaction);
+    }
+
+    private boolean lacksMember() {
+        GroupStatus status = controller.machine().status(group.id());
+        return status != null && status.members().isEmpty() && !group.spec().mirror();
     }
 
     private static ExplainResponse undecided(@Nullable Intent intent) {

@@ -120,6 +120,24 @@ class GroupTest {
         assertThat(NODE.run("group", "describe", name).code()).isEqualTo(3);
     }
 
+    @Test
+    void aGroupThatWaitsForAConsumerSaysSo() {
+        String namespace = NODE.namespaceWithOrders();
+        String name = namespace + "/billing";
+        group(namespace, "");
+        String[] describe = {"group", "describe", name, "-o", "table"};
+        assertThat(NODE.run(describe).out()).contains("lag: 0").doesNotContain("no consumer");
+
+        JsonNode receipt = NODE.run("pub", namespace + "/orders", "1").lines().getFirst();
+
+        assertThat(NODE.run(describe).out()).contains("; no consumer is connected");
+        String place =
+                "%s/orders/%s/%s"
+                        .formatted(namespace, receipt.path("partition"), receipt.path("offset"));
+        assertThat(NODE.run("explain", place, "--group", "billing").out())
+                .contains("; no consumer is connected");
+    }
+
     private static List<JsonNode> consume(String stream) {
         CliRun run = NODE.run("sub", stream, "-g", "billing", "--count", "3", "--timeout", "30s");
         assertThat(run.code()).as(run.err()).isZero();
