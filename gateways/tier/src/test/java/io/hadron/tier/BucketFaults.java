@@ -18,6 +18,7 @@ public final class BucketFaults {
 
     private final AtomicLong puts = new AtomicLong();
     private final AtomicLong gets = new AtomicLong();
+    private final AtomicLong otherGets = new AtomicLong();
     private final AtomicLong lists = new AtomicLong();
     private final AtomicLong deletes = new AtomicLong();
     private volatile boolean outage;
@@ -63,6 +64,7 @@ public final class BucketFaults {
         return puts.get();
     }
 
+    /** Counts only the downloads of packs. The owner reads its token at a pace of its own. */
     public long gets() {
         return gets.get();
     }
@@ -76,7 +78,7 @@ public final class BucketFaults {
     }
 
     public long requests() {
-        return puts() + gets() + lists() + deletes();
+        return puts() + gets() + otherGets.get() + lists() + deletes();
     }
 
     private final class Faulty implements TierService.Bucket {
@@ -116,7 +118,10 @@ public final class BucketFaults {
         @Override
         public void get(
                 String name, long position, ByteBuffer into, Consumer<Answer<Integer>> then) {
-            pass(gets, then, () -> real.get(name, position, into, then));
+            pass(
+                    name.endsWith(".pack") ? gets : otherGets,
+                    then,
+                    () -> real.get(name, position, into, then));
         }
 
         @Override
