@@ -297,11 +297,25 @@ class TierBarsTest {
         assertThat(puts).isPositive().isEqualTo(cluster.packs().size() - before);
     }
 
+    /** The owner's token and the scrub keep their pace, whatever the number of partitions. */
     @Test
     @Order(8)
-    void idlePartitionsMakeNoRequests() {
-        awaitSilence(SAMPLE);
-        print("idle partitions: no request in %d s", SAMPLE.toSeconds());
+    void idlePartitionsAddNoRequests() {
+        cluster.proxy.requests.clear();
+        cluster.apply(
+                "Stream", "idle", "partitions: 200, replicas: 3, retention: {local: {size: 1MiB}}");
+        cluster.awaitWhole();
+        // Each new leader looks into its partition's folder once.
+        until(() -> cluster.proxy.requests.size() >= 200);
+        awaitSilence(Duration.ofSeconds(2));
+        Duration time = Duration.ofMinutes(1);
+
+        patiently()
+                .during(time)
+                .until(() -> cluster.proxy.count("(PUT|POST|DELETE) .*pack.*") == 0);
+
+        print("idle partitions: %d requests in a minute", cluster.proxy.requests.size());
+        assertThat(cluster.proxy.requests).hasSizeLessThan(200);
     }
 
     /** Each harm has a new stream, so that no node has its pack in the cache. */
