@@ -84,7 +84,6 @@ class ControllerClusterTest {
         }
     }
 
-    /** A node that starts asks once for each of its partitions. */
     @Test
     void aBurstOfReadsTakesFewThreads() throws Exception {
         try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.CALM, 3, 0)) {
