@@ -58,9 +58,10 @@ final class BadResults {
                             .filter(stage -> stage.name().equals("left"))
                             .findFirst()
                             .orElseThrow();
+            // A handler that has returned has had its effect, so only one that throws runs again.
             trial.expect(
                     left.state().equals("PARKED")
-                            && left.attempts() == (kind.equals("rejects") ? 1 : ATTEMPTS),
+                            && left.attempts() == (kind.equals("throws") ? ATTEMPTS : 1),
                     "W5: the result '" + kind + "' has left its stage as " + left);
         });
         run.load.cancel(doomed);
