@@ -146,7 +146,7 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
 
     private ExplainResponse byRecord(RecordLookup.Found found, long offset, ExplainResponse plain) {
         ReadablePartition partition = controller.partition();
-        if (found.absent() && partition.isTiered(offset)) {
+        if (found.absent()) {
             return answer(
                     "FINISHED",
                     "its transaction was rolled back, or it is no record for consumers");
@@ -362,9 +362,14 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
 
     private ExplainResponse ahead(OffsetFate.AheadOfHead ahead, long offset) {
         ReadablePartition partition = controller.partition();
+        String reason = ahead.paused() ? "PAUSED" : "AHEAD";
+        long end = partition.log().committedEnd();
+        if (offset >= end) {
+            return answer(reason, "no record has this offset yet: the partition ends at " + end);
+        }
         long transaction = obstacle(group, partition.intents(), ahead.head(), offset);
         return answer(
-                ahead.paused() ? "PAUSED" : "AHEAD",
+                reason,
                 "not handed out yet: the group's head is "
                         + ahead.head()
                         + ", "

@@ -185,6 +185,20 @@ class AtomicAcksTest extends SharedNode {
     }
 
     @Test
+    void anOffsetWithoutARecordIsNotExplainedAsAWaitingMessage() {
+        String in = queue("", "first");
+        long offset = records(in).getFirst().offset();
+
+        assertThat(explain(in, offset)).startsWith("AHEAD: not handed out yet");
+        // The leader's own first batch precedes the record.
+        assertThat(explain(in, offset - 1)).startsWith("FINISHED").contains("no record");
+        assertThat(explain(in, offset + 1))
+                .isEqualTo(
+                        "AHEAD: no record has this offset yet: the partition ends at "
+                                + (offset + 1));
+    }
+
+    @Test
     void lagCountsNeitherMarkersNorDroppedRecords() {
         String in = queue("");
         for (int i = 0; i < 6; i++) {
