@@ -83,6 +83,8 @@ final class NetworkScenarios {
         // A leader that is cut off must not pass off its last figures as those of the group.
         int leader = stage.leader(WorkloadSpec.STREAM, 0).index();
         try (HadronClient client = stage.connect(leader)) {
+            // The client learns the other nodes here. A container's cut takes its only address too.
+            awaitDeliveries(trial, client);
             var _ = stage.outageMs(() -> stage.cluster().isolate(leader));
             awaitDeliveries(trial, client);
         }
