@@ -301,6 +301,56 @@ class FailoverTest {
         }
     }
 
+    /** The consumer asks the group before it passes on a message that may have been delivered. */
+    @Test
+    void anUnansweredQuestionToAFormerLeaderHoldsUpNoOtherMessage() {
+        first.confirmation = CompletableFuture.completedFuture(null);
+        CompletableFuture<Void> asked = ignoreSettlements(first);
+        awaitAll(publish(publisher(), 0, 1));
+        try (Consumer consumer = client.subscription(STREAM).group("billing").open()) {
+            await().until(() -> consumer.poll(Duration.ofMillis(10)) == null && asked.isDone());
+
+            first.lead(STREAM, 0, "n2", false);
+
+            assertThat(consumer.poll(Duration.ofSeconds(30))).isNotNull();
+        }
+    }
+
+    @Test
+    void anAckThatAFormerLeaderDoesNotAnswerHasAnUnknownOutcome() {
+        CompletableFuture<Void> sent = ignoreSettlements(first);
+        awaitAll(publish(publisher(), 0, 1));
+        try (Consumer consumer = client.subscription(STREAM).group("billing").open()) {
+            CompletableFuture<Void> ack = consumer.poll(Duration.ofSeconds(30)).ackAsync();
+            sent.join();
+
+            first.lead(STREAM, 0, "n2", false);
+
+            assertThat(ack)
+                    .failsWithin(Duration.ofSeconds(30))
+                    .withThrowableThat()
+                    .havingCause()
+                    .isInstanceOfSatisfying(
+                            HadronException.class,
+                            e ->
+                                    assertThat(e.outcome())
+                                            .isEqualTo(HadronException.Outcome.UNKNOWN));
+        }
+    }
+
+    /** Returns a future that completes when the first request has been ignored. */
+    private static CompletableFuture<Void> ignoreSettlements(FakeBroker broker) {
+        CompletableFuture<Void> ignored = new CompletableFuture<>();
+        broker.ignore =
+                method -> {
+                    if (method == Method.SETTLE) {
+                        ignored.complete(null);
+                    }
+                    return method == Method.SETTLE;
+                };
+        return ignored;
+    }
+
     @Test
     void aConsumerLeavesALeaderThatFellSilent() {
         second.lead(STREAM, 0, "n2", false);

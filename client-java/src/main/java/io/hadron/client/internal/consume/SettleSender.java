@@ -31,6 +31,12 @@ final class SettleSender {
     private static final int MAX_REQUESTS = 8;
     private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(60);
 
+    /**
+     * How long answers are awaited after the session has ended. A leader that is cut off from the
+     * cluster keeps its connections, but never answers.
+     */
+    private static final long LATE_ANSWER_MS = 2_000;
+
     private final DeliveryChannel owner;
     private final Connection connection;
     private final SettleQueue queue;
@@ -40,8 +46,8 @@ final class SettleSender {
     private final AtomicBoolean signalled = new AtomicBoolean();
     private final Runnable sendSettlements = this::sendSettlements;
     private final List<Runnable> settledActions = new ArrayList<>(0);
+    private final List<SettleReply> requests = new ArrayList<>(0);
     private volatile boolean open = true;
-    private int requests;
 
     /** True if the node may have answered acks that are not durable yet. */
     private boolean unconfirmed;
@@ -124,7 +130,7 @@ final class SettleSender {
     private void sendSettlements() {
         signalled.set(false);
         int waiting = queue.messages();
-        if (!open || waiting == 0 || requests >= MAX_REQUESTS) {
+        if (!open || waiting == 0 || requests.size() >= MAX_REQUESTS) {
             return;
         }
         long sinceLast = System.nanoTime() - lastSendNanos;
@@ -137,7 +143,7 @@ final class SettleSender {
         }
         // The late answers of an older node must not use up the requests, since those also return
         // credit.
-        boolean hasRoom = answersUnawaited || requests < MAX_REQUESTS / 2;
+        boolean hasRoom = answersUnawaited || requests.size() < MAX_REQUESTS / 2;
         SettleQueue.Parcel parcel = queue.drain(channel, hasRoom && settledActions.isEmpty());
         if (parcel != null) {
             lastSendNanos = System.nanoTime();
@@ -150,8 +156,9 @@ final class SettleSender {
     }
 
     private void send(SettleQueue.Parcel parcel) {
-        requests++;
-        new SettleReply(parcel).attempt();
+        SettleReply request = new SettleReply(parcel);
+        requests.add(request);
+        request.attempt();
     }
 
     /** Handles the response to one SETTLE request. */
@@ -169,7 +176,9 @@ final class SettleSender {
         @Override
         public void replied(Frame frame) throws FrameException {
             SettleResponse response = frame.header(SettleResponse.parser());
-            requests--;
+            if (!requests.remove(this)) {
+                return;
+            }
             for (int i = 0; i < parcel.takes(); i++) {
                 int code = i < response.getCodesCount() ? response.getCodes(i) : 0;
                 settled(i, code == 0 ? null : refusal(code));
@@ -183,7 +192,9 @@ final class SettleSender {
                 owner.later(error, this::again);
                 return;
             }
-            requests--;
+            if (!requests.remove(this)) {
+                return;
+            }
             if (parcel.messages() == 0) {
                 owner.reports().report("acking " + partition(), error);
             }
@@ -222,7 +233,7 @@ final class SettleSender {
 
     private void next() {
         sendSettlements.run();
-        if (requests == 0 && queue.messages() == 0) {
+        if (requests.isEmpty() && queue.messages() == 0) {
             List<Runnable> actions = List.copyOf(settledActions);
             settledActions.clear();
             actions.forEach(Runnable::run);
@@ -235,7 +246,7 @@ final class SettleSender {
         if (open && unconfirmed) {
             confirm();
         }
-        if (!open || (requests == 0 && queue.messages() == 0)) {
+        if (!open || (requests.isEmpty() && queue.messages() == 0)) {
             action.run();
         } else {
             settledActions.add(action);
@@ -256,6 +267,21 @@ final class SettleSender {
     void close(HadronException why) {
         open = false;
         loseSettlements(why);
+        if (!requests.isEmpty()) {
+            connection.loop().schedule(this::giveUpAnswers, LATE_ANSWER_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void giveUpAnswers() {
+        for (SettleReply request : List.copyOf(requests)) {
+            request.failed(
+                    Failures.of(
+                            ErrorCode.UNAVAILABLE,
+                            Outcome.UNKNOWN,
+                            "the former leader of "
+                                    + partition()
+                                    + " has not answered, so the messages may be delivered again"));
+        }
     }
 
     private void loseSettlements(HadronException why) {
