@@ -7,6 +7,7 @@ import io.hadron.client.fake.FakeBroker;
 import io.hadron.client.fake.OnProduce;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
+import io.hadron.proto.wire.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -223,6 +224,39 @@ class FailoverTest {
         second.lead(STREAM, 0, "n2", false);
         awaitAll(publish(publisher, 10, 100));
         assertThat(first.values(STREAM, 0)).isEqualTo(numbers(100));
+    }
+
+    @Test
+    void metadataComeFromAnotherNodeOnceTheFirstReportsThatItIsCutOff() {
+        first.heartbeatMs = 500; // the report comes with the answer to a ping
+        first.deaf = true;
+        second.lead(STREAM, 0, "n2", false);
+        try (HadronClient admin = HadronClient.connect(first.url())) {
+            assertThat(leader(admin)).isEqualTo("n1");
+
+            first.trouble =
+                    Failure.newBuilder().setCode(ErrorCode.NOT_ENOUGH_REPLICAS.number()).build();
+
+            // A busy connection needs no pings.
+            await().pollInterval(Duration.ofMillis(600)).until(() -> leader(admin).equals("n2"));
+        }
+    }
+
+    /** A consumer that only waits would not notice that its leader is outdated. */
+    @Test
+    void aWatchLeavesANodeThatReportsThatItIsCutOff() {
+        awaitAll(publish(publisher(), 0, 1));
+        await().until(() -> first.watches.get() > 0 && second.connections.get() > 0);
+        assertThat(second.watches.get() + third.watches.get()).isZero();
+
+        first.trouble =
+                Failure.newBuilder().setCode(ErrorCode.NOT_ENOUGH_REPLICAS.number()).build();
+
+        await().until(() -> second.watches.get() + third.watches.get() > 0);
+    }
+
+    private static String leader(HadronClient asked) {
+        return asked.admin().metadata(List.of(STREAM)).get(0).partitions().get(0).leader();
     }
 
     /** The node accepts batches but answers none, and does not know that another node leads. */

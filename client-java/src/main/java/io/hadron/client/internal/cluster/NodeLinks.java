@@ -189,11 +189,17 @@ final class NodeLinks {
         return any(node -> true);
     }
 
-    /** Returns a connection to any node, preferably to one that matches. */
+    /**
+     * Returns a connection to any node, preferably to one that matches. A node that reaches no
+     * majority has outdated metadata, so it is used only while no better one is connected.
+     */
     CompletableFuture<Connection> any(Predicate<String> wanted) {
+        if (trouble() != null && !hasMajorityConnection()) {
+            prepare();
+        }
         Connection second = null;
         for (Map.Entry<String, Connection> there : open.entrySet()) {
-            if (there.getValue().isOpen()) {
+            if (there.getValue().isOpen() && !isAvoided(there.getValue())) {
                 second = there.getValue();
                 if (!isShunned(there.getKey()) && wanted.test(there.getKey())) {
                     return CompletableFuture.completedFuture(second);
@@ -207,6 +213,25 @@ final class NodeLinks {
         CompletableFuture<Connection> result = new CompletableFuture<>();
         new Attempts(others, nextSeed++, second, result).next(0, null);
         return result;
+    }
+
+    /** Returns whether a node reaches no majority, while another connected node does. */
+    boolean isAvoided(Connection connection) {
+        return isCutOff(connection) && hasMajorityConnection();
+    }
+
+    private boolean hasMajorityConnection() {
+        for (Connection connection : open.values()) {
+            if (connection.isOpen() && !isCutOff(connection)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isCutOff(Connection connection) {
+        HadronException told = connection.trouble();
+        return told != null && told.code() == ErrorCode.NOT_ENOUGH_REPLICAS;
     }
 
     private boolean isShunned(String node) {

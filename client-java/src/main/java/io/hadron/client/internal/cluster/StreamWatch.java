@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A channel on which a node pushes the leaders of a stream's partitions. Moves to another node when
- * its node closes the connection, stops answering, or keeps naming leaders that do not work: such a
- * node may be cut off from the cluster without noticing. Runs on the event loop.
+ * its node closes the connection, stops answering, reaches no majority, or keeps naming leaders
+ * that do not work: such a node may be cut off from the cluster without noticing. Runs on the event
+ * loop.
  */
 final class StreamWatch {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -85,7 +86,9 @@ final class StreamWatch {
         if (live && there != null && there.isOpen()) {
             long now = System.nanoTime();
             long quietNanos = Math.min(there.quietNanos(), now - restedNanos);
-            if (mayRest(there)) {
+            if (lane.links().isAvoided(there)) {
+                leaveFor();
+            } else if (mayRest(there)) {
                 restedNanos = now;
             } else if (quietNanos > SILENT_NANOS) {
                 lane.links().shun(there);
