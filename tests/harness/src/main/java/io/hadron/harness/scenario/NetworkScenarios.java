@@ -80,8 +80,14 @@ final class NetworkScenarios {
                     WorkloadSpec.STREAM,
                     () -> awaitDeliveries(trial, stage.client()));
         }
-        // A leader that is cut off must not pass off its last figures as those of the group.
-        int leader = stage.leader(WorkloadSpec.STREAM, 0).index();
+        for (int partition = 0; partition < USUAL.partitions(); partition++) {
+            cutOffOnlyContact(trial, stage, stage.leader(WorkloadSpec.STREAM, partition).index());
+        }
+        stage.finish();
+    }
+
+    /** A leader that is cut off must not pass off its last figures as those of the group. */
+    private static void cutOffOnlyContact(Trial trial, Stage stage, int leader) throws Exception {
         try (HadronClient client = stage.connect(leader)) {
             // The client learns the other nodes here. A container's cut takes its only address too.
             awaitDeliveries(trial, client);
@@ -90,7 +96,6 @@ final class NetworkScenarios {
         }
         stage.heal(true);
         stage.awaitWhole();
-        stage.finish();
     }
 
     /** Waits until the group has got new records of every partition. */
