@@ -3,6 +3,7 @@ package io.hadron.raft.command;
 import io.hadron.raft.host.RaftSettings;
 import io.hadron.raft.peer.LeaderLink;
 import io.hadron.raft.peer.RaftView;
+import io.hadron.raft.peer.VoterLinks;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Queue;
@@ -50,6 +51,7 @@ public final class Requester implements AutoCloseable {
     private static final int LARGE_BYTES = 64 << 10;
 
     private final LeaderLink link;
+    private final VoterLinks voterLinks;
     private final RaftView view;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
@@ -64,8 +66,9 @@ public final class Requester implements AutoCloseable {
             new ScheduledThreadPoolExecutor(
                     1, Thread.ofPlatform().daemon().name("crc-submit").factory());
 
-    public Requester(LeaderLink link, RaftView view) {
+    public Requester(LeaderLink link, VoterLinks voterLinks, RaftView view) {
         this.link = link;
+        this.voterLinks = voterLinks;
         this.view = view;
         thread.setRemoveOnCancelPolicy(true);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -285,6 +288,9 @@ public final class Requester implements AutoCloseable {
             unanswered.decrementAndGet(); // after uncertain is set, so that a timeout in between is
             // not reported as certain
             lastCause = cause;
+            if (where == Where.HERE && cause != null) {
+                voterLinks.callFailed(cause);
+            }
             if (cause instanceof StateMachineException) {
                 fail("the controller failed", cause);
                 return;

@@ -80,8 +80,8 @@ public final class RatisController implements ClusterController, MachineEvents {
         this.nudge = new ApplyNudge(raft.view(), raft::inside);
         this.elections =
                 new ElectionWatch(raft.view(), raft::inside, config.timing().electionTimeout());
-        this.voterLinks = new VoterLinks(raft.view());
         this.addresses = new PeerAddresses(raft.server());
+        this.voterLinks = new VoterLinks(raft.view(), addresses);
         this.link =
                 new LeaderLink(
                         raft.server(),
@@ -91,7 +91,7 @@ public final class RatisController implements ClusterController, MachineEvents {
                         addresses,
                         config.peers());
         installer.use(link, raft.view());
-        this.requester = new Requester(link, raft.view());
+        this.requester = new Requester(link, voterLinks, raft.view());
         this.submitter = new Submitter(requester, config.timing().submitTimeout(), hooks.metrics());
         this.membership =
                 new Membership(

@@ -106,6 +106,11 @@ public final class PeerAddresses {
                 : Peers.peer(member.getId(), known.address(), member.getStartupRole());
     }
 
+    /** Gives Ratis a new connection to the member's present address. */
+    synchronized void reconnect(RaftPeer member) {
+        connectTo(locate(member));
+    }
+
     private void connectTo(RaftPeer member) {
         if (!(server.getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc)) {
             throw new IllegalStateException("this version of Ratis is not the one in the build");

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -83,6 +84,23 @@ public final class RaftView {
     /** Whether this node leads and has applied all entries that were committed before its term. */
     public boolean leadsReady() {
         return division().getInfo().isLeaderReady();
+    }
+
+    /** The members that have not answered within an election timeout. Only a leader has any. */
+    List<RaftPeer> silentFollowers() {
+        Members members = members();
+        long timeoutMs = division().properties().maxRpcTimeoutMs();
+        List<RaftPeer> silent = new ArrayList<>();
+        var role = division().getInfo().getRoleInfoProto();
+        for (ServerRpcProto follower : role.getLeaderInfo().getFollowerInfoList()) {
+            RaftPeer member = members.find(RaftPeerId.valueOf(follower.getId().getId()));
+            if (member != null
+                    && !member.getId().equals(self())
+                    && follower.getLastRpcElapsedTimeMs() > timeoutMs) {
+                silent.add(member);
+            }
+        }
+        return silent;
     }
 
     public Members members() {

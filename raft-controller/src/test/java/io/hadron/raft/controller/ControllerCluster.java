@@ -41,6 +41,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 
 /** Several controllers in this process, each on a fixed port of the loopback. */
@@ -66,6 +67,9 @@ public final class ControllerCluster implements AutoCloseable {
     /** The TLS of each node at its next start. */
     final Map<Integer, ControllerTls> tls = new TreeMap<>();
 
+    /** Gives the port by which the others reach a node's port. */
+    IntUnaryOperator route = port -> port;
+
     public ControllerCluster(Path dir, Timing timing) {
         this.dir = dir;
         this.timing = timing;
@@ -74,16 +78,19 @@ public final class ControllerCluster implements AutoCloseable {
     /** Nodes 1 to {@code voters} vote, {@code listeners} more do not. */
     public static ControllerCluster of(Path dir, Timing timing, int voters, int listeners)
             throws Exception {
-        ControllerCluster cluster = new ControllerCluster(dir, timing);
-        cluster.start(1, Mode.BOOTSTRAP);
-        cluster.run(1, Wishes.nodeStarted(1));
+        return new ControllerCluster(dir, timing).form(voters, listeners);
+    }
+
+    ControllerCluster form(int voters, int listeners) throws Exception {
+        start(1, Mode.BOOTSTRAP);
+        run(1, Wishes.nodeStarted(1));
         for (int i = 2; i <= voters + listeners; i++) {
-            cluster.join(i);
+            join(i);
             if (i <= voters) {
-                done(cluster.controller(i).promote(new NodeId(i)));
+                done(controller(i).promote(new NodeId(i)));
             }
         }
-        return cluster;
+        return this;
     }
 
     /** One node with its listener's notes. */
@@ -128,7 +135,7 @@ public final class ControllerCluster implements AutoCloseable {
             port = LocalPorts.free();
             ports.put(node, port);
         }
-        return "127.0.0.1:" + port;
+        return "127.0.0.1:" + route.applyAsInt(port);
     }
 
     /** A node that is not there yet will be where another one was. */
@@ -172,7 +179,7 @@ public final class ControllerCluster implements AutoCloseable {
                 dir(node).resolve("controller"),
                 identity,
                 mode,
-                new Listen("127.0.0.1", ports.get(node), "", tls.get(node)),
+                new Listen("127.0.0.1", ports.get(node), address(node), tls.get(node)),
                 peers,
                 timing);
     }
