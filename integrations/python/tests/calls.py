@@ -2,6 +2,7 @@
 
 import asyncio
 import sys
+import threading
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from decimal import Decimal
@@ -37,6 +38,9 @@ def call(command: str, target: str, text: str) -> object:
             return "applied"
         case "publish":
             return app.publish(target, text).offset
+        case "begin":
+            threading.Thread(target=app.publish, args=(target, text), daemon=True).start()
+            return "begun"
         case "batch":
             return len(app.publish_batch(target, range(int(text)), atomic=True))
         case "burst":

@@ -105,7 +105,11 @@ export class Transport {
       headers: { 'content-type': contentType ?? 'application/json', ...(token && { authorization: `Bearer ${token}` }) },
       body,
       waitMs: 1000 * seconds,
-      onSilence: () => this.warn(node.url, `Still waiting for ${node.url} to answer ${path}`),
+      onSilence: () => {
+        // A node that is cut off from the cluster holds each publish until its timeout.
+        node.failed();
+        this.warn(node.url, `Still waiting for ${node.url} to answer ${path}`);
+      },
     });
     const json = tryParse<T>(text);
     if ((status === 200 || status === 202) && json) {

@@ -21,6 +21,9 @@ async function call(command = '', target = '', text = '') {
       return 'applied';
     case 'publish':
       return (await app.publish(target, text)).offset;
+    case 'begin':
+      void app.publish(target, text);
+      return 'begun';
     case 'batch':
       return (await app.publishBatch(target, range(text), { atomic: true })).length;
     case 'burst':

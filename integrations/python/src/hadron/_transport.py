@@ -134,6 +134,8 @@ class Transport:
         connection.sock.settimeout(request.timeout + patience - SILENCE)
         connection.request("GET" if request.body is None else "POST", target, request.body, headers)
         if not readable(connection, SILENCE):
+            # A node that is cut off from the cluster holds each publish until its timeout.
+            node.failed()
             self.warn(node.url, f"Still waiting for {node.url} to answer {request.path}")
         return connection.getresponse()
 

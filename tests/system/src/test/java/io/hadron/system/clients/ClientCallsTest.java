@@ -214,6 +214,20 @@ class ClientCallsTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> laterCallsAvoidANodeThatHoldsAPublish() {
+        return both(scene -> {
+            Relay second = scene.relay();
+            scene.relay(second.url()).freeze("/records");
+            Program calls = calls(scene);
+            assertThat(calls.ask("begin", scene.in, "a")).isEqualTo("begun");
+            calls.await("Still waiting");
+            assertThat(calls.ask("publish", scene.in, "b"))
+                    .isEqualTo(scene.offsets(scene.in).get(0));
+            assertThat(second.calls("/records")).hasSize(1);
+        });
+    }
+
+    @TestFactory
     Stream<DynamicTest> aCallThatWasNeverSentEndsAsDefinite() {
         return both(scene -> {
             try (var frozen = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
