@@ -70,7 +70,7 @@ public enum ErrorCode {
     NOT_READY(
             11,
             Kind.PASSING,
-            "The node is still starting.",
+            "The node is starting or stopping.",
             "Wait until the node is ready: hadron wait cluster"),
     UNAUTHORIZED(
             12,
@@ -399,7 +399,8 @@ public enum ErrorCode {
             602,
             Kind.FINAL,
             "The event has started no instance, or the pipeline's history no longer keeps it.",
-            "hadron pipeline instances lists the instances."),
+            "Search by key with hadron pipeline find KEY. An event starts no instance if it matches"
+                    + " no trigger or is a duplicate; hadron pipeline list counts such events."),
     OUTPUTS_MISMATCH(
             603,
             Kind.FINAL,

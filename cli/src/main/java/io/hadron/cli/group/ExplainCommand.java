@@ -27,7 +27,7 @@ public final class ExplainCommand extends CliCommand {
             names = {"-g", "--group"},
             paramLabel = "GROUP",
             required = true,
-            description = "The consumer group.")
+            description = "The consumer group. For a pipeline, use hadron pipeline show.")
     private String group = "";
 
     @Override

@@ -351,7 +351,9 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
             case OffsetFate.Finished _ ->
                     answer(
                             "FINISHED",
-                            "acked, rejected, dead-lettered, cancelled, or no record for consumers");
+                            "the group is done with it, usually through an ack. It does not record"
+                                    + " whether the message was acked, rejected, dead-lettered,"
+                                    + " cancelled, or not meant for consumers");
         };
     }
 

@@ -90,7 +90,9 @@ public final class LazyGateway implements AutoCloseable {
                 path,
                 503,
                 ErrorCode.NOT_READY.name(),
-                "this node is starting or stopping, or its class path lacks hadron-http-gateway",
+                starter == null
+                        ? "this node is starting or stopping"
+                        : "the class path of this node lacks hadron-http-gateway",
                 "Try again, or use another node. The page /ready names what the node waits for.");
     }
 

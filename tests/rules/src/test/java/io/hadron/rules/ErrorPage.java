@@ -17,7 +17,8 @@ final class ErrorPage {
             Names and numbers never change. A code that is marked *retry* may go away without a change by the caller, and the
             Java client retries such requests until its time is over. With the outcome *UNKNOWN*, the request may have taken
             effect, or may do so later. All other codes have the outcome DEFINITE: nothing of the request will ever appear. If a
-            failure states another outcome than this table, the failure is right.
+            failure states another outcome than this table, the failure is right. The Python and TypeScript clients add
+            [codes of their own](../guide/clients.md#errors).
             """;
 
     /** Codes whose numbers lie in a range. */
