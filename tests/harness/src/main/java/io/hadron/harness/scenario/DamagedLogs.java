@@ -10,6 +10,7 @@ import io.hadron.harness.cluster.Node;
 import io.hadron.harness.disk.Rot;
 import io.hadron.launch.FileTrees;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,10 @@ final class DamagedLogs {
 
     /** The witness file, which records the last change, is written once a second. */
     private static final long WITNESSED_MS = 2_500;
+
+    private static final int WITNESS_UPDATES = 3;
+
+    private static final Duration WITNESS_WITHIN = Duration.ofSeconds(30);
 
     private static final int MOST_TAIL_COMMITS = 64;
 
@@ -47,7 +52,7 @@ final class DamagedLogs {
                         DamagedLogs::flipped),
                 Scenario.of(
                         "F25",
-                        "a journal that is cut in half, deleted, or lacks its last records",
+                        "a journal that is cut short, deleted, or lacks its last records",
                         "P1 P8; the witness tells, or the leader",
                         6,
                         DamagedLogs::cut),
@@ -93,8 +98,8 @@ final class DamagedLogs {
             Node node = stage.another(stage.leader());
             switch (round % 3) {
                 case 0 -> {
-                    List<JournalFrame> frames = killBeforeFlush(stage, node);
-                    cutAt(frames.get(frames.size() / 2));
+                    // On a busy machine, the witness may know only the first of these commits.
+                    cutAt(killBeforeFlush(stage, node).get(1));
                     refuses(trial, stage, node, "up to change");
                 }
                 case 1 -> {
@@ -128,8 +133,13 @@ final class DamagedLogs {
             byte[] earlier = Files.readAllBytes(witness);
             List<JournalFrame> frames = killBeforeFlush(stage, node);
             JournalFrame first = frames.get(Math.max(0, frames.size() - commits));
-            // The store itself would notice a shorter file.
+            // The store itself would notice a shorter file, or a missing seal.
+            byte[] seal = first.overwrittenSeal();
             Rot.zeroFrom(first.file(), first.at());
+            try (var file = new RandomAccessFile(first.file().toFile(), "rw")) {
+                file.seek(first.at());
+                file.write(seal);
+            }
             Files.write(witness, earlier);
             List<String> before = reportsOfLoss(stage);
             node.start();
@@ -158,7 +168,7 @@ final class DamagedLogs {
             List<Object> files = filesOfReplay(node);
             long known = journal(node).stream().mapToLong(JournalFrame::commit).max().orElse(0);
             stage.awaitTraffic(500);
-            Thread.sleep(WITNESSED_MS);
+            awaitWitness(node);
             stage.awaitTraffic(500);
             if (files.equals(filesOfReplay(node))) {
                 node.kill();
@@ -171,6 +181,17 @@ final class DamagedLogs {
             }
         }
         throw new IllegalStateException(node.name() + " flushes too often for this scenario");
+    }
+
+    /** Waits until the witness file knows several commits that are made after this call. */
+    private static void awaitWitness(Node node) throws Exception {
+        Path witness = node.data().resolve("store/witness");
+        for (int update = 0; update < WITNESS_UPDATES; update++) {
+            long before = witness.toFile().lastModified();
+            if (!Stage.await(WITNESS_WITHIN, () -> witness.toFile().lastModified() > before)) {
+                throw new IllegalStateException(node.name() + " does not update its witness file");
+            }
+        }
     }
 
     /** Changes with each flush, and with each new file of the journal. */
