@@ -9,6 +9,8 @@ import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.RetryChoice;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineLimits;
+import io.hadron.core.pipeline.view.PipelineView;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A task outlives its channel and its leader. */
@@ -28,6 +30,24 @@ class ResumedTaskTest {
         assertThat(rig.resume(rig.join("ship", 0), task, Purpose.RESULT))
                 .isEqualTo(new PipelineOutcome.Applied(false));
         rig.expect(0, "DONE: DONE SKIPPED");
+    }
+
+    @Test
+    void aTaskWhoseWorkerIsGoneStillCountsAsTheOldest() {
+        AssignedTask task = rig.task("ship");
+        rig.take(task);
+        long readyMs = oldestMs().getFirst();
+        assertThat(readyMs).isPositive();
+        rig.step(new PipelineInput.WorkerLeft(task.worker(), false));
+        assertThat(oldestMs()).containsExactly(readyMs, 0L);
+        rig.failOver();
+        assertThat(oldestMs()).containsExactly(readyMs, 0L);
+        rig.done(rig.resumed(task));
+        assertThat(oldestMs()).containsExactly(0L, 0L);
+    }
+
+    private List<Long> oldestMs() {
+        return rig.view().stages().stream().map(PipelineView.Stage::oldestMs).toList();
     }
 
     @Test

@@ -18,7 +18,6 @@ import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.StageRun;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -35,13 +34,11 @@ final class AttemptDecider {
     private final OpenLogRecord record;
     private final MachineClock clock;
     private final FailureDecider failures;
-    private final TreeSet<TaskOffer> running =
-            new TreeSet<>(
-                    Comparator.<TaskOffer>comparingLong(TaskOffer::endMs)
-                            .thenComparingLong(offer -> offer.token));
+    private final TreeSet<TaskOffer> running;
 
     AttemptDecider(PipelineWorkers workerTable, OpenLogRecord record, MachineClock clock) {
         this.workerTable = workerTable;
+        this.running = workerTable.running;
         this.record = record;
         this.clock = clock;
         this.failures = new FailureDecider(record, clock);

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,12 @@ public final class PipelineWorkers implements WorkerTable {
 
     private final List<ConnectedWorker> keyBuilders = new ArrayList<>();
     private long lastToken;
+
+    /** The attempts that have begun, by their end. Some of them have no channel. */
+    final TreeSet<TaskOffer> running =
+            new TreeSet<>(
+                    Comparator.<TaskOffer>comparingLong(TaskOffer::endMs)
+                            .thenComparingLong(offer -> offer.token));
 
     private record Key(ObjectId pipeline, String stage) {}
 
@@ -103,6 +110,15 @@ public final class PipelineWorkers implements WorkerTable {
                 .flatMap(worker -> worker.held.values().stream())
                 .filter(TaskOffer::isLive)
                 .map(offer -> offer.run);
+    }
+
+    @Override
+    public Stream<StageRun> orphanedRuns(ObjectId pipeline, String stage) {
+        return running.stream()
+                .filter(offer -> offer.resumeByMs > 0 && offer.isLive())
+                .filter(offer -> offer.worker.pipeline().equals(pipeline))
+                .map(offer -> offer.run)
+                .filter(run -> run.spec().name().equals(stage));
     }
 
     @Override

@@ -362,7 +362,12 @@ public final class PipelineView {
     }
 
     private Stage stage(String name, StageQueue queue) {
-        Stream<StageRun> held = workerTable.offeredRuns(pipeline.id, name);
+        List<StageRun> offered = workerTable.offeredRuns(pipeline.id, name).toList();
+        Stream<StageRun> held =
+                offered.size() < queue.inFlight()
+                        ? Stream.concat(
+                                offered.stream(), workerTable.orphanedRuns(pipeline.id, name))
+                        : offered.stream();
         // The runs of the oldest events, and those with the longest back-off, became ready first.
         Stream<StageRun> queued =
                 Stream.concat(

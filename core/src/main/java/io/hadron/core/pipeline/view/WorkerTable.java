@@ -16,6 +16,9 @@ public interface WorkerTable {
     /** Returns the runs of a stage that are at workers. */
     Stream<StageRun> offeredRuns(ObjectId pipeline, String stage);
 
+    /** Returns the runs of a stage that go on without a channel. Reads all running attempts. */
+    Stream<StageRun> orphanedRuns(ObjectId pipeline, String stage);
+
     /** Counts the workers of a pipeline that ask for tasks, and may get some. */
     long askingWorkers(PartitionPipeline pipeline);
 
