@@ -87,6 +87,18 @@ class ChangeWarningsTest {
                 .contains(warning);
     }
 
+    @Test
+    void theWarningsOfALoopSayThatOpenInstancesMayMove() {
+        String loop =
+                "stages: [{name: a, timeout: 9s, outputs: [{name: o, stream: out}]},"
+                        + " {name: b, after: [a], outputs: [{name: again, optional: true}],"
+                        + " repeat: {with: again, from: a, max: 9, latest: true}}]";
+        assertThat(warnings(schema("p", ""), Schemas.changes(document("p", loop)), BUSY).lines())
+                .containsExactly(
+                        "5 open instances will keep the old definition of the stage a, unless repeat.latest moves them",
+                        "7 open instances will end without the new stage b, unless repeat.latest moves them");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "in, partitions: 2",

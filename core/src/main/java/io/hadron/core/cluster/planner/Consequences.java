@@ -364,6 +364,10 @@ public final class Consequences {
         PipelineSpec now = pipeline.spec();
         ordering(pipeline, now.ordering(), next.ordering(), "open instances");
         letters(pipeline, now.deadLetter(), next.deadLetter());
+        boolean moves =
+                next.stages().stream()
+                        .anyMatch(stage -> stage.repeat() != null && stage.repeat().latest());
+        String unless = moves ? ", unless repeat.latest moves them" : "";
         for (StageSpec stage : now.stages()) {
             // A limit applies to open instances too.
             if (next.stages().stream()
@@ -376,7 +380,9 @@ public final class Consequences {
                                 ? "will still need workers for the removed stage " + stage.name()
                                 : "will keep the old definition of the stage "
                                         + stage.name()
-                                        + ", also after a retry without --latest");
+                                        + (moves
+                                                ? unless
+                                                : ", also after a retry without --latest"));
             }
             int position = next.stageIndex(stage.name());
             String misfit =
@@ -412,7 +418,7 @@ public final class Consequences {
                         pipeline,
                         backlogs.apply(pipeline).unfinished(),
                         "open instance",
-                        "will end without the new stage " + stage.name());
+                        "will end without the new stage " + stage.name() + unless);
             }
         }
         if (!new TreeSet<>(now.triggers()).equals(new TreeSet<>(next.triggers()))) {
@@ -440,13 +446,7 @@ public final class Consequences {
                     pipeline,
                     backlogs.apply(pipeline).unfinished(),
                     "open instance",
-                    "will keep the old timeout"
-                            + (next.stages().stream()
-                                            .anyMatch(stage ->
-                                                    stage.repeat() != null
-                                                            && stage.repeat().latest())
-                                    ? ", until repeat.latest moves them"
-                                    : ""));
+                    "will keep the old timeout" + unless);
         }
         if (!now.start().equals(next.start())) {
             warn(pipeline, "start does not move an existing pipeline");
