@@ -75,6 +75,8 @@ def call(command: str, target: str, text: str) -> object:
             return " ".join(map(str, [*parts, Message.of(text, attempt=4).attempt, task.stopping, app.alive])).lower()
         case "round":
             return f"{Task.of(text).round} {Task.of(text, round=int(target)).round}"
+        case "cancelling":
+            return f"{Task.of(text).cancelling} {Task.of(text, cancelling=True).cancelling}".lower()
         case "unfit":
             return app.publish(target, {"total": float("nan")} if text == "nan" else OSError(text))
         case "misspell":

@@ -16,6 +16,7 @@ export interface TaskParts {
   cause?: wire.TaskLineCause;
   attempt?: number;
   round?: number;
+  cancelling?: boolean;
   declaredOutputs?: wire.TaskLineOutput[];
 }
 
@@ -90,14 +91,15 @@ export class Task {
 
   /** Makes a task from a value or an event, for a unit test of a handler. */
   static of(root: unknown, parts: TaskParts = {}): Task {
-    checkNames(parts, 'inputs', 'item', 'index', 'cause', 'attempt', 'round', 'declaredOutputs');
+    checkNames(parts, 'inputs', 'item', 'index', 'cause', 'attempt', 'round', 'cancelling', 'declaredOutputs');
     const { inputs = {}, item, index = 0, cause, attempt = 1, round = 1, declaredOutputs = [] } = parts;
     if (!Number.isInteger(round) || round < 1) throw new RangeError(`round is no whole number from 1: ${round}`);
     const data = {
-      ...{ pipeline: 'default/test', stage: 'test', instance: '0/0', ticket: '', cancelling: false, attempt, cause },
+      ...{ pipeline: 'default/test', stage: 'test', instance: '0/0', ticket: '', attempt, cause },
       ...(item === undefined ? {} : { item: madeUp(item), index }),
       revision: 1,
       round,
+      cancelling: parts.cancelling ?? false,
       declaredOutputs,
       idempotencyKey: randomUUID(),
       deadline: new Date().toISOString(),

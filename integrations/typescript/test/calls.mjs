@@ -61,6 +61,8 @@ async function call(command = '', target = '', text = '') {
     }
     case 'round':
       return `${Task.of(text).round} ${Task.of(text, { round: Number(target) }).round}`;
+    case 'cancelling':
+      return `${Task.of(text).cancelling} ${Task.of(text, { cancelling: true }).cancelling}`;
     case 'unfit':
       if (text === 'date') return app.publish(target, { at: new Date('tomorrow') });
       return app.publish(target, text === 'nan' ? { total: NaN } : new Error(text));

@@ -116,15 +116,16 @@ class Task(Work):
         cause: Cause | None = None,
         attempt: int = 1,
         round: int = 1,
+        cancelling: bool = False,
         declared_outputs: Iterable[Output] = (),
     ) -> Self:
         """Makes a task from values or events, for a unit test of a handler. A list among the inputs is a `many`."""
         if round < 1:
             raise ValueError(f"round is below 1: {round}")
         dump = value_to_json(None)
-        data: Any = {"pipeline": "default/test", "stage": "test", "instance": "0/0", "ticket": "", "cancelling": False}
+        data: Any = {"pipeline": "default/test", "stage": "test", "instance": "0/0", "ticket": ""}
         data |= {"attempt": attempt, "idempotencyKey": uuid4().hex, "deadline": datetime.now(UTC).isoformat()}
-        data["root"] = made_up(root, dump)
+        data |= {"cancelling": cancelling, "root": made_up(root, dump)}
         data["inputs"] = {
             name: [made_up(each, dump) for each in value] if isinstance(value, list) else made_up(value, dump)
             for name, value in (inputs or {}).items()

@@ -109,6 +109,7 @@ class ClientInstancesTest {
             assertThat(calls.ask("unit", "k", "v")).isEqualTo("k 1 v 2 4 false false");
             assertThat(calls.ask("round", "3", "v")).isEqualTo("1 3");
             assertThat(calls.ask("round", "0", "v")).isEqualTo("refused");
+            assertThat(calls.ask("cancelling", "k", "v")).isEqualTo("false true");
         });
     }
 
