@@ -19,11 +19,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the recipes for loops, calls and limits, with the documents of their page. */
 @Timeout(120)
@@ -34,6 +37,7 @@ class RecipesGuideTest {
     private final PipelineAdmin admin = hadron.admin().pipelines();
     private final Instant begin = hadron.now();
     private final List<String> calls = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean failed = new AtomicBoolean();
 
     private record Reply(boolean wantsTool, String text) {}
 
@@ -71,15 +75,36 @@ class RecipesGuideTest {
         assertThat(calls).containsExactly("after 3");
     }
 
-    @Test
-    void billingEveryMonth() throws IOException {
+    private void bill() throws IOException {
         apply("Bill every month");
         hadron.stage("subscription", "charge")
                 .handle(task -> {
+                    if (task.cancelling() && !isCharged(task.idempotencyKey())) {
+                        return StageOutcome.reject("cancelled before the charge");
+                    }
                     charge(task.root(), task.idempotencyKey());
                     return done();
                 });
         hadron.stage("subscription", "renew").handle(_ -> done().output("again", text("")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"refused, 0", "unanswered, 1"})
+    void aCancellationAfterAFailedChargeMakesNoNewOne(String failure, int charges)
+            throws IOException {
+        bill();
+        publish("subscription.started", "a", failure);
+        publish("subscription.cancelled", "a", "");
+        hadron.advance(Duration.ofDays(70));
+
+        assertThat(failed).isTrue();
+        assertThat(calls.stream().distinct()).hasSize(charges);
+        assertThat(states("subscription")).containsExactly("CANCELLED");
+    }
+
+    @Test
+    void billingEveryMonth() throws IOException {
+        bill();
         publish("subscription.started", "a", "");
         hadron.advance(Duration.ofDays(70));
         publish("subscription.cancelled", "a", "");
@@ -366,7 +391,18 @@ class RecipesGuideTest {
     }
 
     private void charge(Message customer, String idempotencyKey) {
-        calls.add(customer.keyText() + " " + idempotencyKey);
+        // The event's value says how the provider fails the first call.
+        String failure = failed.getAndSet(true) ? "" : customer.valueText();
+        if (!failure.equals("refused")) {
+            calls.add(customer.keyText() + " " + idempotencyKey);
+        }
+        if (!failure.isEmpty()) {
+            throw new IllegalStateException("the call was " + failure);
+        }
+    }
+
+    private boolean isCharged(String idempotencyKey) {
+        return calls.stream().anyMatch(call -> call.endsWith(" " + idempotencyKey));
     }
 
     private String runTool(String chat, String idempotencyKey) {
