@@ -60,8 +60,7 @@ record PipelineBacklog(PipelinesView pipelines, ReadablePartition partition) {
         view.stagesLeft()
                 .forEach((left, count) -> {
                     Set<String> streams = new TreeSet<>();
-                    for (StageSpec stage :
-                            left.stages().stream().mapToObj(left.graph()::stage).toList()) {
+                    for (StageSpec stage : left.inAnyRound()) {
                         stages.merge(stage.name(), count, Long::sum);
                         stage.streams().forEach(stream -> streams.add(stream.toString()));
                     }

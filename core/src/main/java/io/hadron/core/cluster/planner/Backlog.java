@@ -8,7 +8,7 @@ import java.util.Map;
  * @param complete whether all partitions have answered
  * @param unfinished messages of a group, or open instances
  * @param outputs by {@code namespace/name}: the open instances that will write to the stream
- * @param stages by name: the open instances that have not done the stage
+ * @param stages by name: the open instances that may still run the stage
  * @param keyedOpen open instances, if a revision that is in use finds instances by key
  * @param unread records of the input that a pipeline has not looked at
  * @param calls by the name of the called pipeline: the tasks that wait for a child

@@ -12,6 +12,7 @@ import io.hadron.core.pipeline.model.WorkflowGraph;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -19,8 +20,21 @@ import java.util.stream.Stream;
  * began with.
  */
 public final class RevisionGraph {
-    /** The stages of a revision that an instance may still run. */
-    public record StagesLeft(RevisionGraph graph, BitSet stages) {}
+    /** The stages of a revision that an instance may still run, without further rounds. */
+    public record StagesLeft(RevisionGraph graph, BitSet stages) {
+        /** Returns these stages, and those that an unfinished loop may repeat. */
+        public List<StageSpec> inAnyRound() {
+            return IntStream.range(0, graph.size())
+                    .filter(stage -> stages.get(stage) || mayRepeat(stage))
+                    .mapToObj(graph::stage)
+                    .toList();
+        }
+
+        private boolean mayRepeat(int stage) {
+            int last = graph.flow.loopOf(stage);
+            return last >= 0 && stages.get(last);
+        }
+    }
 
     // Part of the stored format.
     private static final int SHOWN_BYTES = 1 << 20;
