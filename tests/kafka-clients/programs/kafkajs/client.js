@@ -81,8 +81,10 @@ async function copyUntil(ended) {
       await (await begin(producer, batch)).commit();
     };
     await new Promise((resolve, reject) => {
-      // After a failure the chain stays rejected, so no later batch is copied.
-      const eachBatch = ({ batch }) => (work = work.then(() => copyBatch(batch))).catch(reject);
+      // After a failure the chain stays rejected, so no later batch is copied and the consumer crashes.
+      const eachBatch = ({ batch }) => (work = work.then(() => copyBatch(batch)));
+      // The consumer must stop itself: KafkaJS 2.2.4 spins forever if it is stopped while its list of brokers changes.
+      consumer.on(consumer.events.CRASH, ({ payload }) => reject(payload.error));
       consumer.run({ autoCommit: false, eachBatch }).then(() => ended).then(resolve, reject);
     });
   } finally {
