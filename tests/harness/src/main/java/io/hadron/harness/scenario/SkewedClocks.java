@@ -27,6 +27,10 @@ final class SkewedClocks {
     private static final int HOURS_WITHIN_A_DAY = 20;
     private static final int[] FIRST = {-HOURS_WITHIN_A_DAY, 0, MOST_HOURS};
     private static final int JUMPS = 3;
+
+    /** Only some random jumps show in a node's status, so a round goes on until one has. */
+    private static final int MOST_JUMPS = 40;
+
     private static final long HOUR_MS = Duration.ofHours(1).toMillis();
     private static final int LEAST_HOURS_APART = 3;
     private static final Duration SEEN_WITHIN = Duration.ofSeconds(10);
@@ -69,7 +73,7 @@ final class SkewedClocks {
             hoursAtStart[node.index()] = hours[node.index()];
             stage.heal(false);
             stage.awaitServing();
-            for (int jump = 0; jump < JUMPS; jump++) {
+            for (int jump = 0; jump < (seen > 0 ? JUMPS : MOST_JUMPS); jump++) {
                 jump(stage, trial.random().nextInt(hours.length));
                 stage.awaitTraffic(100);
             }
