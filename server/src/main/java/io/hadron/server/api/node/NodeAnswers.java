@@ -285,15 +285,18 @@ record NodeAnswers(
         MetadataView view = metadata.fresh();
         ControlGroup group = partition(view, request);
         if (request.getExpectedTerm() != 0 && request.getExpectedTerm() != group.term()) {
+            String moved =
+                    "%s/%d is in term %d now, led by node %s"
+                            .formatted(
+                                    request.getStream(),
+                                    request.getPartition(),
+                                    group.term(),
+                                    group.leader());
             throw new RequestFailure(
-                    ErrorCode.REVISION_CONFLICT,
-                    request.getStream()
-                            + "/"
-                            + request.getPartition()
-                            + " is in term "
-                            + group.term()
-                            + " now, led by node "
-                            + group.leader());
+                    Failures.builder(ErrorCode.REVISION_CONFLICT, moved)
+                            .setAdvice(
+                                    "Recover it again only if hadron cluster status still shows it as unavailable.")
+                            .build());
         }
         List<String> losses = RecoveryLosses.of(view, group, leader);
         if (!request.getAcceptLoss()) {
