@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * F12: two of the three replicas of a partition are permanently lost while the third lags behind.
@@ -157,10 +158,24 @@ final class MajorityLost {
             trial.note("refused: " + e.getMessage());
         }
         long before = Recorder.now();
-        Recovery recovery =
-                stage.client().admin().recover(STREAM, partition, left, true, "two disks lost");
+        Recovery recovery = force(partition, left);
         loss.forced(partition, recovery.term(), before);
         trial.expect(!recovery.lost().isEmpty(), "R9: the loss is not named");
         trial.note("partition " + partition + ": " + recovery);
+    }
+
+    /** The controller may just have named the resumed node leader, which refuses one attempt. */
+    private Recovery force(int partition, String left) {
+        Supplier<Recovery> attempt =
+                () ->
+                        stage.client()
+                                .admin()
+                                .recover(STREAM, partition, left, true, "two disks lost");
+        try {
+            return attempt.get();
+        } catch (HadronException.Conflict e) {
+            trial.note("refused: " + e.getMessage());
+            return attempt.get();
+        }
     }
 }
