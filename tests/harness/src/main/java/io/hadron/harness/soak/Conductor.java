@@ -70,6 +70,8 @@ final class Conductor {
                         .withKafka()
                         .with("HADRON_STORAGE_MEMTABLES", "16MiB")
                         .with("HADRON_STORAGE_RESERVE", "1MiB")
+                        // It fills only while its node leads the stream, which may begin late.
+                        .with("HADRON_TIER_CACHE", "8MiB")
                         .with("JAVA_TOOL_OPTIONS", Probe.JVM_FLAG + " " + LOW_LIMITS);
         for (var setting : options.settings().entrySet()) {
             wanted = wanted.with(setting.getKey(), setting.getValue());
