@@ -131,13 +131,11 @@ final class StreamFixtures {
     }
 
     private static Fate readOn(User user, String cursor, List<String> keys) {
-        var answer = user.send("GET", "/streams/default/$/records?count=100&cursor=" + cursor, "");
+        var answer = user.send("GET", User.recordsOf("$") + "&cursor=" + cursor, "");
         if (answer.statusCode() == 409) {
             return Fate.REPORTED;
         }
-        assertThat(User.json(answer).findValuesAsText("key"))
-                .filteredOn(key -> !key.equals(User.LAST_KEY))
-                .isEqualTo(keys);
+        assertThat(user.records(answer, "$").findValuesAsText("key")).isEqualTo(keys);
         return Fate.KEPT;
     }
 

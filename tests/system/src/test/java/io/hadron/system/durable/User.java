@@ -17,6 +17,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -99,8 +100,22 @@ final class User {
     }
 
     JsonNode records(String stream) {
-        ArrayNode all =
-                (ArrayNode) get("/streams/default/" + stream + "/records?from=first&count=1000");
+        return records(send("GET", recordsOf(stream) + "&from=first", ""), stream);
+    }
+
+    static String recordsOf(String stream) {
+        return "/streams/default/" + stream + "/records?count=1000";
+    }
+
+    /** Reads from this page to the end. On a busy machine, a page may end before it is full. */
+    JsonNode records(HttpResponse<String> page, String stream) {
+        ArrayNode all = (ArrayNode) json(page);
+        Optional<String> cursor = page.headers().firstValue("Hadron-Cursor");
+        while (cursor.isPresent()) {
+            var next = send("GET", recordsOf(stream) + "&cursor=" + cursor.orElseThrow(), "");
+            all.addAll((ArrayNode) json(next));
+            cursor = next.headers().firstValue("Hadron-Cursor");
+        }
         return all.removeIf(User::isLastTombstone);
     }
 
