@@ -5,7 +5,7 @@
 
   <groupId>io.hadron</groupId>
   <artifactId>hadron</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Hadron</name>
   <description>A distributed event-streaming broker</description>

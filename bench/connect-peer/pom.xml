@@ -6,7 +6,7 @@
   <!-- Kafka Connect, for `hadron bench workers` and `kafka-link`. It is no module of the build, so its jars are fetched only for them. -->
   <groupId>io.hadron</groupId>
   <artifactId>hadron-bench-connect-peer</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Hadron bench Connect peer</name>
 

@@ -13,7 +13,7 @@
   -->
   <groupId>io.hadron</groupId>
   <artifactId>hadron-bench-kafka-peer</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Hadron bench Kafka peer</name>
 

@@ -22,7 +22,7 @@ x-node: &node
   stop_grace_period: 30s
 
 x-settings: &settings
-  HADRON_CLUSTER_SECRET: ${HADRON_CLUSTER_SECRET:?set it to 32 or more random characters; for a cluster that ran without it, see docs/guide/compatibility.md}
+  HADRON_CLUSTER_SECRET: ${HADRON_CLUSTER_SECRET:?set it to 32 or more random characters; for a cluster that ran without it, see CHANGELOG.md}
   HADRON_CLUSTER_OTHER_SECRET:
   HADRON_ADMIN_API:
   HADRON_ADMIN_URL:

@@ -69,7 +69,7 @@ spec:
             matchLabels: {app: hadron}
       containers:
         - name: hadron
-          image: hadron/hadron:1.2.0
+          image: hadron/hadron:2.0.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           terminationMessagePolicy: FallbackToLogsOnError
           securityContext:

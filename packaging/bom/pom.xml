@@ -6,7 +6,7 @@
   <!-- This file has no parent, because a project that imports it would inherit the server's versions of Netty and Jackson. -->
   <groupId>io.hadron</groupId>
   <artifactId>hadron-bom</artifactId>
-  <version>1.2.0</version>
+  <version>2.0.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Hadron BOM</name>
   <description>Gives all of Hadron's libraries in a project the same version</description>

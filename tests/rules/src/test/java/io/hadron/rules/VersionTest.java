@@ -45,17 +45,11 @@ class VersionTest {
     }
 
     @Test
-    void theManualNamesTheFeatureLevelOfThisVersion() throws IOException {
+    void thisVersionHasItsFeatureLevelAndItsChanges() throws IOException {
         String minor = version().substring(0, version().lastIndexOf('.'));
-        // A new level gets its version only at the next release.
         assertThat(read("docs/guide/compatibility.md"))
-                .contains("\n| " + minor + " | ")
-                .containsPattern(
-                        "\n\\| ("
-                                + Pattern.quote(minor)
-                                + "|unreleased) \\| "
-                                + FeatureLevel.NEWEST
-                                + " \\|");
+                .contains("\n| " + minor + " | " + FeatureLevel.NEWEST + " |");
+        assertThat(read("CHANGELOG.md")).contains("\n## " + minor);
     }
 
     private static String version() throws IOException {
