@@ -5,8 +5,8 @@ import java.util.List;
 
 /** The runs with key compaction. */
 class CompactionSimulationTest extends SimulatedMode {
-    private static final int QUICK_SEEDS = 2;
-    private static final int SEEDS = 60;
+    private static final int QUICK_SEEDS = 1;
+    private static final int SEEDS = 8;
 
     CompactionSimulationTest() {
         super("compaction", SimulationOptions.seed(1).withCompaction(), QUICK_SEEDS, SEEDS);

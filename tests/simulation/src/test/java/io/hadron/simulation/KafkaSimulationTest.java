@@ -5,8 +5,8 @@ import java.util.List;
 
 /** The runs with Kafka's transactions. */
 class KafkaSimulationTest extends SimulatedMode {
-    private static final int QUICK_SEEDS = 2;
-    private static final int SEEDS = 70;
+    private static final int QUICK_SEEDS = 1;
+    private static final int SEEDS = 10;
 
     KafkaSimulationTest() {
         super("Kafka", SimulationOptions.seed(1).withKafka(), QUICK_SEEDS, SEEDS);

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 
 /** The runs of a shop, whose ledger must balance. */
 class LedgerSimulationTest extends SimulatedMode {
-    private static final int QUICK_SEEDS = 10;
-    private static final int SEEDS = 500;
+    private static final int QUICK_SEEDS = 4;
+    private static final int SEEDS = 60;
 
     LedgerSimulationTest() {
         super("ledger", SimulationOptions.seed(1).withLedger(), QUICK_SEEDS, SEEDS);

@@ -5,8 +5,8 @@ import java.util.List;
 
 /** The runs of subscriptions that loop and call. */
 class LoopSimulationTest extends SimulatedMode {
-    private static final int QUICK_SEEDS = 5;
-    private static final int SEEDS = 100;
+    private static final int QUICK_SEEDS = 2;
+    private static final int SEEDS = 20;
 
     LoopSimulationTest() {
         super("loops", SimulationOptions.seed(1).withLoops(), QUICK_SEEDS, SEEDS);

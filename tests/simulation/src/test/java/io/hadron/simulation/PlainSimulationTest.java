@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.simulation.world.CrashPoint;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The runs with producers, a reader and consumer groups. */
 class PlainSimulationTest extends SimulatedMode {
-    private static final int QUICK_SEEDS = 10;
-    private static final int SEEDS = 2_000;
+    private static final int QUICK_SEEDS = 5;
+    private static final int SEEDS = 200;
 
     PlainSimulationTest() {
         super("plain", SimulationOptions.seed(1), QUICK_SEEDS, SEEDS);
@@ -47,11 +49,17 @@ class PlainSimulationTest extends SimulatedMode {
         if (played >= 150) {
             assertThat(batch.records()).as("records in all final reads").isGreaterThan(30 * played);
         }
-        // Few seeds change their nodes, so these rates need a large sample.
-        if (played >= SEEDS) {
-            assertThat(batch.joined()).as("nodes that joined").isGreaterThan(played / 10);
-            assertThat(batch.left()).as("nodes that left for good").isGreaterThan(played / 20);
-        }
+    }
+
+    /** Few seeds change their nodes, so these rates need a large sample. */
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
+    void enoughNodesJoinAndLeave() {
+        SeedBatch batch = playRange(1, 2_000);
+        long played = batch.played();
+        assertThat(batch.joined()).as("nodes that joined").isGreaterThan(played / 10);
+        assertThat(batch.left()).as("nodes that left for good").isGreaterThan(played / 20);
     }
 
     /** Seeds that have found bugs, as long as what they draw stays the same. */

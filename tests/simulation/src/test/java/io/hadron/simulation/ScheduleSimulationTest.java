@@ -5,8 +5,8 @@ import java.util.List;
 
 /** The runs with schedules: each due time has one event, or is counted as skipped. */
 class ScheduleSimulationTest extends SimulatedMode {
-    private static final int QUICK_SEEDS = 10;
-    private static final int SEEDS = 400;
+    private static final int QUICK_SEEDS = 5;
+    private static final int SEEDS = 60;
 
     ScheduleSimulationTest() {
         super("schedules", SimulationOptions.seed(1).withSchedules(), QUICK_SEEDS, SEEDS);

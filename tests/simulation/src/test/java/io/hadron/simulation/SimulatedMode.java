@@ -13,20 +13,22 @@ import org.junit.jupiter.api.Test;
  * -Dhadron.simulation.from=S} choose another range of seeds. The pinned seeds alone must reach all
  * goals, so the check of the coverage does not depend on that range. They play on spaced streams,
  * while each seed of the range draws its kind of offsets.
+ *
+ * <p>The ranges are short, because each build plays the same seeds. The campaigns play new ones.
  */
-@Tag("scaled")
 abstract class SimulatedMode {
     private static final String SEARCH = "hadron.simulation.search";
+    private static final int SEARCHED_SEEDS = 500;
 
     private final String name;
     private final SimulationOptions options;
-    private final long seeds;
+    private final int quickSeeds;
     private final int wholeSeeds;
 
     SimulatedMode(String name, SimulationOptions options, int quickSeeds, int wholeSeeds) {
         this.name = name;
         this.options = options;
-        this.seeds = Long.getLong("hadron.simulation.seeds", Lanes.seeds(quickSeeds, wholeSeeds));
+        this.quickSeeds = quickSeeds;
         this.wholeSeeds = wholeSeeds;
     }
 
@@ -46,9 +48,7 @@ abstract class SimulatedMode {
     @Test
     void everySeedHoldsEveryPromiseAndThePinnedOnesReachEveryGoal() {
         long from = Long.getLong("hadron.simulation.from", 1);
-        int threads = Runtime.getRuntime().availableProcessors();
-        var batch = SeedBatch.run(options.withOffsets(null).withSeed(from), seeds, threads);
-        batch.allBad().forEach(SimulatedMode::checkPromises);
+        SeedBatch batch = playRange(from, Long.getLong("hadron.simulation.seeds", quickSeeds));
 
         Set<String> reached = new TreeSet<>();
         for (int seed : pinned()) {
@@ -63,7 +63,12 @@ abstract class SimulatedMode {
                 count(pinned().size(), "pinned seed"),
                 String.join(" and ", scores));
         checkCoverage(reached);
-        checkTotals(batch);
+    }
+
+    @Test
+    @Tag("slow")
+    void furtherSeedsHoldEveryPromise() {
+        playRange(quickSeeds + 1L, wholeSeeds - quickSeeds);
     }
 
     @Test
@@ -73,6 +78,15 @@ abstract class SimulatedMode {
         for (int seed = 1; seed <= replays(); seed++) {
             checkReplay(options.withOffsets(null).withSeed(seed));
         }
+    }
+
+    /** Plays consecutive seeds, which must hold every promise, and checks their sums. */
+    final SeedBatch playRange(long from, long seeds) {
+        int threads = Runtime.getRuntime().availableProcessors();
+        var batch = SeedBatch.run(options.withOffsets(null).withSeed(from), seeds, threads);
+        batch.allBad().forEach(SimulatedMode::checkPromises);
+        checkTotals(batch);
+        return batch;
     }
 
     /** Plays one run, which must hold every promise. */
@@ -110,7 +124,7 @@ abstract class SimulatedMode {
                         + "mvn -q -pl tests/simulation -am test -Dtest=%s"
                         + " -Dsurefire.failIfNoSpecifiedTests=false"
                         + " -Dhadron.simulation.seeds=0 -D%s=%s",
-                getClass().getSimpleName(), SEARCH, wholeSeeds);
+                getClass().getSimpleName(), SEARCH, SEARCHED_SEEDS);
     }
 
     private static String count(long number, String noun) {

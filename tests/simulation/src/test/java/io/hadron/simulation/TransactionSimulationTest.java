@@ -5,8 +5,8 @@ import java.util.List;
 
 /** The runs with transactions. */
 class TransactionSimulationTest extends SimulatedMode {
-    private static final int QUICK_SEEDS = 2;
-    private static final int SEEDS = 100;
+    private static final int QUICK_SEEDS = 1;
+    private static final int SEEDS = 15;
 
     TransactionSimulationTest() {
         super("transactions", SimulationOptions.seed(1).withTransactions(), QUICK_SEEDS, SEEDS);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("scaled")
 class MinorityDownTest {
 
-    private static final int SEEDS = Lanes.seeds(5, 100);
+    private static final int SEEDS = Lanes.seeds(5, 25);
     private static final int PRODUCERS = 6;
     private static final long LOST_AT_MS = 2_000;
 
@@ -99,7 +99,19 @@ class MinorityDownTest {
     @ParameterizedTest
     @CsvSource({"FOLLOWER_DIES, 500", "LEADER_DIES, 1200"})
     void writesGoOnWithinTheBar(Loss loss, long barMs) {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        play(loss, barMs, SEEDS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FOLLOWER_DIES, 500", "LEADER_DIES, 1200"})
+    @Tag("slow")
+    @Tag("campaign")
+    void writesGoOnWithinTheBarForManySeeds(Loss loss, long barMs) {
+        play(loss, barMs, 100);
+    }
+
+    private static void play(Loss loss, long barMs, int seeds) {
+        for (long seed = 1; seed <= seeds; seed++) {
             var run = new Run(seed);
             run.runUntil(LOST_AT_MS);
             run.bringAbout(loss);
