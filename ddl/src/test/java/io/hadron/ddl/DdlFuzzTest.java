@@ -94,8 +94,18 @@ class DdlFuzzTest {
 
     @Test
     void nothingBreaksTheParser() {
+        checkMutations(750);
+    }
+
+    @Test
+    @Tag("campaign")
+    void thousandsOfTextsDoNotBreakTheParser() {
+        checkMutations(3_000);
+    }
+
+    private static void checkMutations(int texts) {
         long first = Long.getLong("hadron.seed", new Random().nextLong());
-        for (int i = 0; i < 3_000; i++) {
+        for (int i = 0; i < texts; i++) {
             long seed = first + i;
             String text = mutated(new Random(seed));
             try {

@@ -10,11 +10,22 @@ import org.junit.jupiter.api.Test;
 @Tag("scaled")
 class ConsumerModelTest {
 
-    private static final int SEEDS = Integer.getInteger("hadron.consumer.seeds", 1_000);
+    private static final int SEEDS = Integer.getInteger("hadron.consumer.seeds", 300);
 
     @Test
     void agreesWithTheModelAndKeepsEveryPromise() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        play(SEEDS);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
+    void manySeedsAgreeWithTheModel() {
+        play(1_000);
+    }
+
+    private static void play(int seeds) {
+        for (long seed = 1; seed <= seeds; seed++) {
             run(seed, Tamper.NONE);
         }
     }

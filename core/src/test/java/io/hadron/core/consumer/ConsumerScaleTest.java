@@ -140,11 +140,9 @@ class ConsumerScaleTest {
 
     @Test
     void singleAcksAndBatchAcks() {
-        for (int round = 0; round < 3; round++) {
-            System.out.printf(
-                    "per record: %d ns in order, %d ns shuffled in calls of 64, %d ns in calls of one; by batch of 1000: %d ns%n",
-                    single(false, 64), single(true, 64), single(false, 1), batch());
-        }
+        System.out.printf(
+                "per record: %d ns in order, %d ns shuffled in calls of 64, %d ns in calls of one; by batch of 1000: %d ns%n",
+                single(false, 64), single(true, 64), single(false, 1), batch());
     }
 
     private static long batch() {

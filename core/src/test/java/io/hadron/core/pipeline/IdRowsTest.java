@@ -18,11 +18,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A repeated trigger starts nothing, wherever its id lies. */
 class IdRowsTest {
-    private static final int SEEDS = Integer.getInteger("hadron.ids.seeds", 10);
+    private static final int SEEDS = Integer.getInteger("hadron.ids.seeds", 3);
     private static final RowBudget SMALL = new RowBudget(0, 16_000, 32_000, 2_000);
     private static final int MANY = 3_000;
 
@@ -192,7 +193,18 @@ class IdRowsTest {
 
     @Test
     void aPipelineAndItsCopyAgreeWithPlainSets() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        playSeeds(SEEDS);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
+    void manySeedsAgreeWithPlainSets() {
+        playSeeds(10);
+    }
+
+    private static void playSeeds(int seeds) {
+        for (long seed = 1; seed <= seeds; seed++) {
             try {
                 new Play(new Random(seed * 0x9E3779B97F4A7C15L)).run();
             } catch (RuntimeException | AssertionError e) {

@@ -9,20 +9,21 @@ import io.hadron.core.pipeline.view.InstanceFinder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Copies and searches of many rows take little heap, and few reads at a time. */
 class LargeCopyTest {
     private static final int COUNT = 20_000;
 
+    /** Still too many rows for two pages of a copy. */
+    private static final int FEWER = 5_000;
+
     private final RowRig source = RowRig.begun("approval await=approved", "ship after=approval");
     private final RowRig target = RowRig.begun("other");
     private final Standby link = new Standby(source, target);
 
-    @BeforeEach
-    void fill() {
-        for (int key = 1; key <= COUNT; key++) {
+    private void fill(int count) {
+        for (int key = 1; key <= count; key++) {
             source.start(key);
         }
         source.checkpoint();
@@ -49,6 +50,7 @@ class LargeCopyTest {
 
     @Test
     void allComeAndGoInPieces() {
+        fill(COUNT);
         round();
         assertThat(target.view().rows()).isEqualTo(COUNT);
         assertThat(target.read(target.instance(4_711).root())).isEqualTo("event 4711");
@@ -63,6 +65,7 @@ class LargeCopyTest {
 
     @Test
     void aPromotionDropsAnUnfinishedRoundWithItsRowsAndItsLog() {
+        fill(FEWER);
         link.connect();
         link.page();
         link.page();
@@ -75,6 +78,7 @@ class LargeCopyTest {
 
     @Test
     void anAbsentReaderCostsLittleHeapForEachChange() {
+        fill(COUNT);
         StateExport export = source.machine.startExport(Rig.ID);
         while (export.read(CopyPage.BODY_BYTES).hasMore()) {
             export.pageRead();
@@ -90,6 +94,7 @@ class LargeCopyTest {
 
     @Test
     void aSearchPassesOverRowsThatCannotMatch() {
+        fill(FEWER);
         source.order(PipelineEntry.Order.CANCEL, 7, "");
         OptionalLong any = OptionalLong.empty();
         assertThat(found(new InstanceFinder(false, OptionalLong.of(43), "", "")))
@@ -97,7 +102,7 @@ class LargeCopyTest {
         assertThat(found(new InstanceFinder(true, OptionalLong.of(43), "", ""))).isEmpty();
         assertThat(found(new InstanceFinder(false, any, "CANCELLED", ""))).containsExactly(7L);
         assertThat(found(new InstanceFinder(false, any, "", "ship"))).hasSizeLessThan(2);
-        assertThat(found(new InstanceFinder(false, any, "WAITING", "approval"))).hasSize(COUNT);
+        assertThat(found(new InstanceFinder(false, any, "WAITING", "approval"))).hasSize(FEWER);
     }
 
     private List<Long> found(InstanceFinder finder) {

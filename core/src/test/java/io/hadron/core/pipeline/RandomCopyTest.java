@@ -7,6 +7,7 @@ import io.hadron.core.pipeline.model.PipelineRules;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,11 +15,22 @@ import org.junit.jupiter.api.Test;
  */
 class RandomCopyTest {
     private static final long FIRST = Long.getLong("hadron.copy.seed", 1);
-    private static final int SEEDS = Integer.getInteger("hadron.copy.seeds", 15);
+    private static final int SEEDS = Integer.getInteger("hadron.copy.seeds", 4);
 
     @Test
     void aCopyAlwaysHasTheLastWholeRoundAndCanEndItsInstances() {
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        playSeeds(SEEDS);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
+    void manySeedsCopyWholeRounds() {
+        playSeeds(15);
+    }
+
+    private static void playSeeds(int seeds) {
+        for (long seed = FIRST; seed < FIRST + seeds; seed++) {
             try {
                 new Link(seed, false).run();
                 new Link(seed, true).run();

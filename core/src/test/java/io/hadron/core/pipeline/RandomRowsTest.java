@@ -11,24 +11,36 @@ import io.hadron.core.rows.RowBudget;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plays each seed twice: in the heap, and with rows whose checkpoints are late or lost. */
 class RandomRowsTest {
     private static final long FIRST = Long.getLong("hadron.rows.seed", 1);
-    private static final int SEEDS = Integer.getInteger("hadron.rows.seeds", 12);
+    private static final int SEEDS = Integer.getInteger("hadron.rows.seeds", 4);
 
     @Test
     void rowsChangeNoDecisionAndNoAnswer() {
+        playSeeds(SEEDS);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
+    void manySeedsDecideAlikeWithRows() {
+        playSeeds(12);
+    }
+
+    private static void playSeeds(int seeds) {
         long rows = 0;
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        for (long seed = FIRST; seed < FIRST + seeds; seed++) {
             try {
                 rows += play(seed);
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError("repeat with -Dhadron.rows.seed=" + seed, e);
             }
         }
-        assertThat(rows).as("rows, summed over all steps").isGreaterThan(100L * SEEDS);
+        assertThat(rows).as("rows, summed over all steps").isGreaterThan(100L * seeds);
     }
 
     private static long play(long seed) {

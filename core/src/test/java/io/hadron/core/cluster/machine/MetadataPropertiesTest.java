@@ -22,21 +22,32 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What must hold after every command, whatever the commands are. */
 class MetadataPropertiesTest {
-    private static final int WORLDS = 45;
     private static final int COMMANDS = 200;
 
     private final TreeSet<Long> idsEverSeen = new TreeSet<>();
     private final TreeMap<ControlGroupId, Long> terms = new TreeMap<>();
 
+    /** The seeds are fixed, since so few worlds could be dull by chance. */
     @Test
     void randomCommandsKeepTheRules() {
-        long first = Long.getLong("hadron.seed", new Random().nextLong());
+        runWorlds(Long.getLong("hadron.seed", 1), 15);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
+    void newWorldsKeepTheRules() {
+        runWorlds(Long.getLong("hadron.seed", new Random().nextLong()), 45);
+    }
+
+    private void runWorlds(long first, int worlds) {
         int applied = 0;
-        for (int world = 0; world < WORLDS; world++) {
+        for (int world = 0; world < worlds; world++) {
             long seed = first + world;
             idsEverSeen.clear();
             terms.clear();
@@ -46,7 +57,7 @@ class MetadataPropertiesTest {
                 throw new AssertionError("replay with -Dhadron.seed=" + seed, failed);
             }
         }
-        assertThat(applied).as("the worlds are lively").isGreaterThan(WORLDS * COMMANDS / 20);
+        assertThat(applied).as("the worlds are lively").isGreaterThan(worlds * COMMANDS / 20);
     }
 
     private int runWorld(long seed) {

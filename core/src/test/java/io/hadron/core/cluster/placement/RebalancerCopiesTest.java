@@ -141,7 +141,18 @@ class RebalancerCopiesTest {
     @Test
     @Tag("slow")
     void whateverHappenedAllIsWhereItShallBeInTheEnd() {
-        for (int seed = 0; seed < 400; seed++) {
+        playHistories(80);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
+    void manyHistoriesEndWithAllWhereItShallBe() {
+        playHistories(400);
+    }
+
+    private static void playHistories(int seeds) {
+        for (int seed = 0; seed < seeds; seed++) {
             Random random = new Random(seed);
             ClusterRig rig = new ClusterRig();
             Limits limits = new Limits(1 + random.nextInt(4), 100, true, true);
