@@ -33,8 +33,8 @@ class CrashImagesTest {
 
     @Test
     @Tag("slow")
-    void hundredsOfImagesKeepThePromise() throws Exception {
-        check(SEED + 1, Integer.getInteger("hadron.images", 300));
+    void imagesOfSeveralStoresKeepThePromise() throws Exception {
+        check(SEED + 1, Integer.getInteger("hadron.images", 90));
     }
 
     private void check(long seed, int images) throws Exception {

@@ -4,6 +4,7 @@ import io.hadron.launch.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,13 @@ final class ChildProcess {
     private static final int MAX_MINUTES = 2;
 
     private ChildProcess() {}
+
+    /** Returns the variables that choose a kind of store, in a map that takes more. */
+    static Map<String, String> environment(boolean pointing, boolean journal) {
+        Map<String, String> environment = new HashMap<>(pointing ? POINTING : Map.of());
+        environment.putAll(journal ? Map.of() : WITHOUT_JOURNAL);
+        return environment;
+    }
 
     static Process start(Path dir, Map<String, String> environment, String... args)
             throws IOException {

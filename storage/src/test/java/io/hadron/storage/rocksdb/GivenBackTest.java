@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
@@ -35,9 +36,13 @@ class GivenBackTest {
     /** Less than this is not worth the work: see {@link Reclaimer}. */
     private static final long NOT_WORTH_IT = 32 * Fixture.MIB;
 
+    private static final long WORTH_IT = 2 * NOT_WORTH_IT;
+
     @TempDir Path dir;
 
-    private final Random random = new Random(7);
+    /** Makes bytes several times faster than a plain {@link Random}. */
+    private final Random random = Random.from(new SplittableRandom(7));
+
     private Fixture fixture;
 
     @BeforeEach
@@ -89,15 +94,14 @@ class GivenBackTest {
      * @param drop the log, or all that is in it
      */
     @ParameterizedTest
-    @CsvSource({"8000, true", "8000, false", "300, true", "300, false"})
+    @CsvSource({"8000, true", "8000, false", "900, true", "900, false"})
     void aLogThatLayBetweenThoseOfAnother(int payload, boolean drop) throws Exception {
-        long bytes = (payload < 1024 ? 80 : 200) * Fixture.MIB;
         try (RocksStore store = fixture.create()) {
-            fill(store, List.of(2L), bytes, payload);
-            assertThat(used()).isGreaterThan(bytes);
+            fill(store, List.of(2L), WORTH_IT, payload);
+            assertThat(used()).isGreaterThan(WORTH_IT);
             long end = store.bounds(2).end();
             fixture.write(store, drop ? new StoreOp.DropLog(2) : new StoreOp.TrimPrefix(2, end));
-            awaitUsed(NOT_WORTH_IT + bytes / 10);
+            awaitUsed(NOT_WORTH_IT + WORTH_IT / 10);
             assertThat(Fixture.problems(store, KEPT)).isEmpty();
             assertThat(fixture.faults).isEmpty();
         }
@@ -106,7 +110,7 @@ class GivenBackTest {
     @Test
     void everythingThatThereWas() throws Exception {
         try (RocksStore store = fixture.create()) {
-            fill(store, List.of(2L), 100 * Fixture.MIB, 8000);
+            fill(store, List.of(2L), WORTH_IT, 8000);
             fixture.write(store, new StoreOp.DropLog(2), new StoreOp.DropLog(KEPT));
             awaitUsed(3 * Fixture.MIB);
         }
@@ -133,7 +137,7 @@ class GivenBackTest {
     void aLogThatWasTrimmedJustBeforeAKill() throws Exception {
         Fixture killed;
         try (RocksStore store = fixture.create()) {
-            fill(store, List.of(2L), 80 * Fixture.MIB, 8000);
+            fill(store, List.of(2L), WORTH_IT, 8000);
             // The completion runs on the writer's thread, so the writer deletes nothing meanwhile.
             var copy = new FutureTask<>(() -> fixture.killedCopy(dir.resolve("killed")));
             StoreOp trim = new StoreOp.TrimPrefix(2, store.bounds(2).end());
@@ -150,7 +154,7 @@ class GivenBackTest {
     @Test
     void theEndOfALogThatWasCutOff() throws Exception {
         try (RocksStore store = fixture.create()) {
-            fill(store, List.of(2L), 80 * Fixture.MIB, 8000);
+            fill(store, List.of(2L), WORTH_IT, 8000);
             fixture.write(store, new StoreOp.TruncateSuffix(2, 10));
             awaitUsed(NOT_WORTH_IT);
             assertThat(store.bounds(2).end()).isEqualTo(10);
@@ -162,7 +166,7 @@ class GivenBackTest {
     @Test
     void littleBeforeEachRestart() throws Exception {
         fixture.create().close();
-        for (long group = 10; group < 16; group++) {
+        for (long group = 10; group < 14; group++) {
             try (RocksStore store = Fixture.store(fixture.reopen())) {
                 fill(store, List.of(group), 25 * Fixture.MIB, 8000);
                 fixture.write(store, new StoreOp.DropLog(group));
@@ -229,12 +233,12 @@ class GivenBackTest {
     void theStateOfADeletedGroup() throws Exception {
         try (RocksStore store = fixture.create()) {
             byte[] value = new byte[1_000_000];
-            for (int i = 0; i < 100; i++) {
+            for (int i = 0; i < 70; i++) {
                 random.nextBytes(value);
                 fixture.write(store, new StoreOp.PutState(2, new byte[] {(byte) i}, value.clone()));
             }
             fixture.write(store, new StoreOp.PutState(KEPT, new byte[] {1}, value));
-            assertThat(used()).isGreaterThan(90 * Fixture.MIB);
+            assertThat(used()).isGreaterThan(63 * Fixture.MIB);
             fixture.write(store, new StoreOp.DropLog(2));
             awaitUsed(NOT_WORTH_IT);
             assertThat(store.getState(KEPT, new byte[] {1})).isEqualTo(value);

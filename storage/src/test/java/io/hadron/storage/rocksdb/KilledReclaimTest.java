@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,8 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class KilledReclaimTest {
-    private static final int ROUNDS = 4;
-
     /** A sweep frees about thirty payload files, one after the other. */
     private static final int MOST_FREED = 40;
 
@@ -45,10 +42,21 @@ class KilledReclaimTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void itKeepsWhatIsNotTrimmed(boolean pointing) throws Exception {
+        killAndCheck(2, pointing);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("campaign")
+    void itKeepsWhatIsNotTrimmedThroughMoreKills(boolean pointing) throws Exception {
+        killAndCheck(4, pointing);
+    }
+
+    private void killAndCheck(int rounds, boolean pointing) throws Exception {
         long seed = System.nanoTime();
         Random random = new Random(seed);
         Path data = dir.resolve("data");
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < rounds; round++) {
             int freed = 1 + random.nextInt(pointing ? MOST_FREED : 3);
             killWhenItHasFreed(freed, data, pointing);
             check(data, "seed " + seed + " round " + round + ", killed after " + freed + " files");
@@ -90,18 +98,12 @@ class KilledReclaimTest {
     }
 
     private static Set<Path> batchFiles(Path data, boolean pointing) throws IOException {
+        String suffix = pointing ? ".payload" : ".blob";
         Set<Path> found = new HashSet<>();
         for (String folder : new String[] {"db", "payloads"}) {
             if (Files.isDirectory(data.resolve(folder))) {
                 try (Stream<Path> files = Files.list(data.resolve(folder))) {
-                    found.addAll(
-                            files.filter(file ->
-                                            file.toString()
-                                                    .matches(
-                                                            pointing
-                                                                    ? ".*\\.payload"
-                                                                    : ".*\\.blob"))
-                                    .collect(Collectors.toSet()));
+                    files.filter(file -> file.toString().endsWith(suffix)).forEach(found::add);
                 }
             }
         }

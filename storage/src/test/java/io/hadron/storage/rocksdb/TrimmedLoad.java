@@ -6,6 +6,7 @@ import io.hadron.storage.StoreWrite;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -36,7 +37,9 @@ final class TrimmedLoad {
     /** The only batch that can be at this offset. */
     static StoreOp.Append batch(int group, long offset) {
         int payload = group == KEPT ? 2_000 : 100_000;
-        return Batches.append(group, offset, 1, payload, new Random(offset * GROUPS + group));
+        // Makes bytes several times faster than a plain Random.
+        Random random = Random.from(new SplittableRandom(offset * GROUPS + group));
+        return Batches.append(group, offset, 1, payload, random);
     }
 
     static void run(RocksStore store, PrintStream out) throws InterruptedException {
