@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,7 +67,7 @@ class SecurityModesTest {
         onlyAdminsSeeNames();
         assertRefused(5, "open", SECRET, "another node runs in required");
         start(2, "required", NEW_SECRET + ", otherSecret: " + SECRET);
-        Waiting.until("the status", () -> ask(Admin::security).secured());
+        awaitStatus(SecurityStatus::secured);
 
         assertRefused(3, "open", SECRET, "secure --undo");
         assertRefused(4, "required", "c".repeat(32), "the node keys differ");
@@ -85,18 +86,14 @@ class SecurityModesTest {
     private void showsTheCallersOfAnotherNode() throws Exception {
         try (HadronClient stranger = client(2).connect()) {
             token = stranger.admin().access().createToken("first", List.of("admin")).secret();
-            Waiting.until(
-                    "the status",
-                    () ->
-                            ask(Admin::security).nodes().getLast().callers().stream()
-                                    .anyMatch(caller ->
-                                            caller.id().equals("anonymous") && caller.connected()));
+            awaitStatus(status ->
+                    status.nodes().getLast().callers().stream()
+                            .anyMatch(caller ->
+                                    caller.id().equals("anonymous") && caller.connected()));
         }
-        Waiting.until(
-                "the status",
-                () ->
-                        ask(Admin::security).nodes().getLast().callers().stream()
-                                .anyMatch(caller -> !caller.connected()));
+        awaitStatus(status ->
+                status.nodes().getLast().callers().stream()
+                        .anyMatch(caller -> !caller.connected()));
         assertThat(ask(Admin::security).anonymous())
                 .extracting(SecurityStatus.Credential::id)
                 .containsExactly("token:first");
@@ -149,6 +146,7 @@ class SecurityModesTest {
                 controller: {port: %s}
                 peer: {port: 0}
                 admin: {enabled: false}
+                storage: {reserve: 1MiB}
                 """
                         .formatted(
                                 dir.resolve(Integer.toString(node)),
@@ -158,6 +156,13 @@ class SecurityModesTest {
                                 port("listen", node),
                                 port("controller", node));
         return ConfigLoader.parse("test", yaml);
+    }
+
+    /** Asks seldom, since each question starts a client. */
+    private void awaitStatus(Predicate<SecurityStatus> condition) {
+        InProcessNode.patiently()
+                .pollInterval(Duration.ofMillis(250))
+                .until(() -> ask(Admin::security), condition);
     }
 
     private <T> T ask(Function<Admin, T> question) {
