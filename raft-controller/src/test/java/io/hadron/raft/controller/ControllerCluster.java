@@ -328,8 +328,7 @@ public final class ControllerCluster implements AutoCloseable {
             if (System.nanoTime() > end) {
                 fail("not within " + PATIENCE + ": " + what);
             }
-            Thread.onSpinWait();
-            TimeUnit.MICROSECONDS.sleep(500);
+            TimeUnit.MILLISECONDS.sleep(5);
         }
     }
 

@@ -26,19 +26,28 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 @Tag("slow")
 class ControllerCrashTest {
-    private static final int ROUNDS = Integer.getInteger("hadron.kill.rounds", 4);
-
     @TempDir Path dir;
 
     private final List<String> streams = new ArrayList<>();
     private final TreeSet<Long> producerIds = new TreeSet<>();
     private long session;
 
+    /** The first kill meets a new log, and the second a recovered one. */
     @Test
     void whatWasConfirmedSurvives() throws Exception {
+        killAndCheck(2);
+    }
+
+    @Test
+    @Tag("campaign")
+    void whatWasConfirmedSurvivesManyKills() throws Exception {
+        killAndCheck(Integer.getInteger("hadron.kill.rounds", 8));
+    }
+
+    private void killAndCheck(int rounds) throws Exception {
         long seed = Long.getLong("hadron.seed", new Random().nextLong());
         Random random = new Random(seed);
-        for (int round = 0; round < ROUNDS; round++) {
+        for (int round = 0; round < rounds; round++) {
             runAndKill(round, 1 + random.nextInt(300));
         }
         try (RunningController node = RunningController.reopen(dir)) {
