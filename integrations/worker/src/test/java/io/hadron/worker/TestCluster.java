@@ -78,12 +78,13 @@ public final class TestCluster extends InProcessCluster {
         return tenant;
     }
 
+    /** A long wait asks less often, since many conditions read a whole stream. */
     public static void await(String what, Callable<Boolean> condition) {
         Awaitility.await(what)
                 .dontCatchUncaughtExceptions()
                 .atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(20))
+                .pollInterval((polls, _) -> Duration.ofMillis(polls < 50 ? 20 : 100))
                 .until(condition);
     }
 

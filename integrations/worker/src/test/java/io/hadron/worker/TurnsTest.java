@@ -229,26 +229,37 @@ class TurnsTest extends WithWorkers {
                                         task.offset() > original && "\2".equals(task.valueText())));
     }
 
+    /** Larger than a node's limits for a batch and for a frame. */
     @Test
     @Tag("slow")
+    void aLargeMessagePassesAndOneByteMoreIsRefused() {
+        passesUpTo(17);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
     void aMessageOf100MiBPassesAndOneByteMoreIsRefused() {
-        tenant.apply("{kind: Stream, metadata: {name: out}, spec: {maxRecordSize: 100MiB}}");
+        passesUpTo(100);
+    }
+
+    private void passesUpTo(int mib) {
+        int size = mib << 20;
+        tenant.apply(
+                "{kind: Stream, metadata: {name: out}, spec: {maxRecordSize: " + mib + "MiB}}");
         connect("timeout: 5m");
         Worker worker =
                 worker(
                         "w1",
                         1,
                         read -> {
-                            read.out()
-                                    .emit(
-                                            Event.record(
-                                                    null, new byte[(100 << 20) + read.position()]));
+                            read.out().emit(Event.record(null, new byte[size + read.position()]));
                             return read.again();
                         });
-        assertThat(awaitParked().error()).contains("104857601 bytes", "maxRecordSize");
+        assertThat(awaitParked().error()).contains((size + 1) + " bytes", "maxRecordSize");
         worker.close();
         assertThat(tenant.records("out"))
                 .extracting(record -> Objects.requireNonNull(record.valueBuffer()).remaining())
-                .containsExactly(100 << 20);
+                .containsExactly(size);
     }
 }

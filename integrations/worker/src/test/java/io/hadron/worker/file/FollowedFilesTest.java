@@ -306,17 +306,28 @@ class FollowedFilesTest {
         private ManyFiles() {}
 
         public static void main(String[] arguments) throws Exception {
-            int count = Integer.parseInt(arguments[0]);
+            System.exit(areKnownOnce(Integer.parseInt(arguments[0])) ? 0 : 1);
+        }
+
+        static boolean areKnownOnce(int count) throws Exception {
             try (Following many = new Following(Path.of("."))) {
                 many.store = _ -> new Bucket("exports/year=2026/month=01/part-", count, "v");
                 many.list();
-                System.exit(many.list() && many.release() && many.ledger.size() == count ? 0 : 1);
+                return many.list() && many.release() && many.ledger.size() == count;
             }
         }
     }
 
+    /** So many entries move from the heap to a temporary file, which then grows. */
     @Test
     @Tag("slow")
+    void aLedgerMayLieInATemporaryFile() throws Exception {
+        assertThat(ManyFiles.areKnownOnce(8_000)).isTrue();
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
     void aLedgerMayBeLargerThanTheHeap() throws Exception {
         Path output = top.resolve("output");
         Process process =
