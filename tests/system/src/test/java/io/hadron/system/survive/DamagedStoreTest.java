@@ -15,6 +15,7 @@ import io.hadron.fixtures.disk.JournalFrame;
 import io.hadron.fixtures.node.RealNode;
 import io.hadron.launch.FileTrees;
 import io.hadron.proto.ErrorCode;
+import io.hadron.server.fixture.InProcessNode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -63,9 +64,7 @@ class DamagedStoreTest {
             node.kill();
             copy(killed, stopped);
         }
-        try (RealNode node = new RealNode(stopped).start()) {
-            assertThat(node.stop()).isZero();
-        }
+        new InProcessNode(stopped).close();
     }
 
     private static void fill(RealNode node) {
@@ -113,8 +112,8 @@ class DamagedStoreTest {
         }
     }
 
-    private static void assertWhole(Path data) throws Exception {
-        try (RealNode node = new RealNode(data).start();
+    private static void assertWhole(Path data) {
+        try (InProcessNode node = new InProcessNode(data);
                 HadronClient client = HadronClient.connect(node.url())) {
             assertThat(Streams.everything(client, "kept")).hasSize(RECORDS);
             assertThat(client.admin().group("readers").stream()).isEqualTo("kept");
@@ -201,9 +200,7 @@ class DamagedStoreTest {
     @Test
     void theStoreOfAnotherNode() throws Exception {
         Path other = dir.resolve("other");
-        try (RealNode node = new RealNode(other).start()) {
-            assertThat(node.stop()).isZero();
-        }
+        new InProcessNode(other).close();
         assertThat(
                         refused(
                                 stopped,
@@ -237,7 +234,7 @@ class DamagedStoreTest {
         copy(stopped, data);
         Path batches = largest(data.resolve("store"), "blob");
         flip(batches, Files.size(batches) / 2);
-        try (RealNode node = new RealNode(data).start();
+        try (InProcessNode node = new InProcessNode(data);
                 HadronClient client = HadronClient.connect(node.url())) {
             assertThat(readUntilDamage(client)).isLessThan(RECORDS);
             assertThat(consumeUntilDamage(client)).isLessThan(RECORDS);

@@ -10,6 +10,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.Message;
 import io.hadron.client.Publisher;
 import io.hadron.fixtures.node.RealNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -36,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class DeadLetterCrashTest {
-    private static final int ROUNDS = Integer.getInteger("hadron.kill.rounds", 3);
     private static final int MAX_DELIVERIES = 8;
     private static final Duration PROMPT = Duration.ofSeconds(10);
 
@@ -60,6 +60,16 @@ class DeadLetterCrashTest {
 
     @Test
     void everyGivenUpMessageHasOneCopy() throws Exception {
+        killAmongDeadLetters(1);
+    }
+
+    @Test
+    @Tag("campaign")
+    void everyGivenUpMessageHasOneCopyAfterSeveralKills() throws Exception {
+        killAmongDeadLetters(3 * Integer.getInteger("hadron.kill.rounds", 1));
+    }
+
+    private void killAmongDeadLetters(int rounds) throws Exception {
         long seed = System.nanoTime();
         Random random = new Random(seed);
         try (RealNode node = new RealNode(data).start()) {
@@ -83,7 +93,7 @@ class DeadLetterCrashTest {
             }
             Thread producer = producer(node);
             List<Thread> consumers = List.of(consumer(node, 0), consumer(node, 1));
-            for (int round = 0; round < ROUNDS; round++) {
+            for (int round = 0; round < rounds; round++) {
                 int before = acked.size();
                 int more = random.nextInt(1, 150);
                 await("round " + round + " of seed " + seed)
@@ -205,7 +215,7 @@ class DeadLetterCrashTest {
 
     @Test
     void aMessageWhoseConsumersDieIsGivenUpAndRedeliveredAtOnceUntilThen() throws Exception {
-        try (RealNode node = new RealNode(data).set("HADRON_NETWORK_HEARTBEAT", "30s").start();
+        try (InProcessNode node = new InProcessNode(data, "network.heartbeat=30s");
                 HadronClient client = HadronClient.connect(node.url())) {
             Streams.apply(
                     client,
@@ -240,8 +250,8 @@ class DeadLetterCrashTest {
     }
 
     /** Takes the message and lets the connection break; which attempt it was. */
-    private static int dieWithIt(RealNode node, long group) throws Exception {
-        try (Wire wire = new Wire(node)) {
+    private static int dieWithIt(InProcessNode node, long group) throws Exception {
+        try (Wire wire = new Wire(node.port())) {
             wire.subscribe(group, "victims", 10);
             int attempt = wire.delivery().getRanges(0).getAttempt();
             wire.client().socket().setSoLinger(true, 0); // a reset, as when a process is killed

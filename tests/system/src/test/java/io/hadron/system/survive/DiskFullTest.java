@@ -54,6 +54,7 @@ class DiskFullTest {
     }
 
     @Test
+    @Tag("campaign")
     void producersAreRefusedInTimeAndResumeByThemselves() throws Exception {
         try (RealNode node = node().start()) {
             try (HadronClient client = HadronClient.connect(node.url())) {

@@ -39,6 +39,7 @@ class DormantPartitionsTest {
     @TempDir Path folder;
 
     @Test
+    @Tag("campaign")
     void aKilledNodeCostsNoTermAndNoWriteAndEachUseWakesItsPartitions() throws Exception {
         try (RealCluster cluster = new RealCluster(folder)) {
             for (int i = 0; i < 3; i++) {
@@ -137,7 +138,8 @@ class DormantPartitionsTest {
     }
 
     private static ConditionFactory patiently() {
-        return await().atMost(PATIENCE);
+        // Most conditions here take a dozen calls.
+        return await().atMost(PATIENCE).pollInterval(Duration.ofMillis(300));
     }
 
     private static ObjectRef ref(String stream) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
 import io.hadron.fixtures.node.RealNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,12 +33,12 @@ class FirstStartTest {
                     .pollInterval(Duration.ofMillis(1))
                     .until(() -> Files.exists(data.resolve(file)) || !node.isAlive());
             node.kill();
-            node.start();
-            try (HadronClient client = HadronClient.connect(node.url())) {
-                Streams.apply(client, "kind: Stream\nmetadata: {name: first}\n");
-                Streams.publish(client, "first", 1, i -> Event.record("k", "kept"));
-                assertThat(Streams.everything(client, "first")).hasSize(1);
-            }
+        }
+        try (InProcessNode node = new InProcessNode(data);
+                HadronClient client = HadronClient.connect(node.url())) {
+            Streams.apply(client, "kind: Stream\nmetadata: {name: first}\n");
+            Streams.publish(client, "first", 1, i -> Event.record("k", "kept"));
+            assertThat(Streams.everything(client, "first")).hasSize(1);
         }
     }
 

@@ -14,6 +14,7 @@ import io.hadron.client.admin.GroupInfo;
 import io.hadron.fixtures.node.RealNode;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Verdict;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class GroupRestartTest {
-    private static final int SCATTERED = Integer.getInteger("hadron.scattered", 100_000);
     private static final long MEMORY_BOUND = 1L << 30;
     private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -58,23 +58,30 @@ class GroupRestartTest {
 
     @Test
     void scatteredUnfinishedMessagesSurvive() throws Exception {
+        scatterAndKill(5_000);
+    }
+
+    @Test
+    @Tag("campaign")
+    void manyScatteredMessagesSurviveInBoundedMemory() throws Exception {
+        scatterAndKill(Integer.getInteger("hadron.scattered", 100_000));
+    }
+
+    private void scatterAndKill(int count) throws Exception {
         try (RealNode node = new RealNode(data).start()) {
             try (HadronClient client = HadronClient.connect(node.url())) {
                 define(client, ", maxInFlight: 1000000, maxOutstanding: 1000000");
                 Streams.publish(
-                        client, "tasks", SCATTERED, i -> Event.record(null, Integer.toString(i)));
-                ackEverySecond(client, node);
+                        client, "tasks", count, i -> Event.record(null, Integer.toString(i)));
+                ackEverySecond(client, node, count);
             }
             node.start();
             try (HadronClient client = HadronClient.connect(node.url())) {
-                assertThat(state(client).counts().outstanding()).isEqualTo(SCATTERED / 2);
+                assertThat(state(client).counts().outstanding()).isEqualTo(count / 2);
                 Streams.publish(
-                        client,
-                        "tasks",
-                        100,
-                        i -> Event.record(null, Integer.toString(SCATTERED + i)));
-                BitSet seen = finishAll(client, SCATTERED / 2 + 100);
-                for (int i = 0; i < SCATTERED; i++) {
+                        client, "tasks", 100, i -> Event.record(null, Integer.toString(count + i)));
+                BitSet seen = finishAll(client, count / 2 + 100);
+                for (int i = 0; i < count; i++) {
                     assertThat(seen.get(i)).as("message %d", i).isEqualTo(i % 2 == 1);
                 }
                 Streams.awaitDrained(client, "team");
@@ -86,15 +93,16 @@ class GroupRestartTest {
     /**
      * Takes everything, acks the even ones, and leaves the others in its hands when the node dies.
      */
-    private static void ackEverySecond(HadronClient client, RealNode node) throws Exception {
+    private static void ackEverySecond(HadronClient client, RealNode node, int count)
+            throws Exception {
         try (Consumer consumer =
                 client.subscription("tasks")
                         .group("team")
-                        .maxInFlight(SCATTERED)
+                        .maxInFlight(count)
                         .onError((what, e) -> {})
                         .open()) {
             List<CompletableFuture<Void>> acks = new ArrayList<>();
-            for (int taken = 0; taken < SCATTERED; ) {
+            for (int taken = 0; taken < count; ) {
                 DeliveryBatch batch = consumer.pollBatch(10_000, LONG);
                 assertThat(batch.isEmpty()).as("a delivery after %d", taken).isFalse();
                 taken += batch.size();
@@ -107,7 +115,7 @@ class GroupRestartTest {
             // The group's figures count an ack before it is durable; only its answer promises that.
             assertThat(CompletableFuture.allOf(acks.toArray(CompletableFuture[]::new)))
                     .succeedsWithin(LONG);
-            assertThat(state(client).counts().outstanding()).isEqualTo(SCATTERED / 2);
+            assertThat(state(client).counts().outstanding()).isEqualTo(count / 2);
             assertThat(node.residentBytes()).isLessThan(MEMORY_BOUND);
             node.kill();
         }
@@ -223,19 +231,19 @@ class GroupRestartTest {
     // ------------------------------------------------------------------ silence
 
     /** Three heartbeats outlast the stalls of a busy machine, so living clients stay connected. */
-    private RealNode withShortHeartbeat() throws Exception {
-        return new RealNode(data).set("HADRON_NETWORK_HEARTBEAT", "2s").start();
+    private InProcessNode withShortHeartbeat() {
+        return new InProcessNode(data, "network.heartbeat=2s");
     }
 
     @Test
     void aConsumerThatFallsSilentLosesItsMessages() throws Exception {
-        try (RealNode node = withShortHeartbeat();
+        try (InProcessNode node = withShortHeartbeat();
                 HadronClient client = HadronClient.connect(node.url())) {
             define(client, "");
             Streams.publish(client, "tasks", 1, i -> Event.record(null, "one"));
             long group = Streams.controlGroup(client, "tasks", 0);
             // A wire answers no ping, so its time runs from here.
-            try (Wire silent = new Wire(node)) {
+            try (Wire silent = new Wire(node.port())) {
                 silent.subscribe(group, "team", 10);
                 var lost = silent.delivery();
                 assertThat(lost.getRanges(0).getAttempt()).isEqualTo(1);
@@ -243,7 +251,7 @@ class GroupRestartTest {
                     Delivery again = other.poll(Duration.ofSeconds(60));
                     assertThat(again).as("redelivered when the heartbeats stop").isNotNull();
                     assertThat(again.attempt()).isEqualTo(2);
-                    try (Wire returned = new Wire(node)) {
+                    try (Wire returned = new Wire(node.port())) {
                         long channel = returned.subscribe(group, "team", 10);
                         assertThat(returned.ack(channel, lost)).isEqualTo(ErrorCode.STALE_DELIVERY);
                     }
@@ -258,7 +266,7 @@ class GroupRestartTest {
 
     @Test
     void aStoppedClientProcessLosesItsMessages() throws Exception {
-        try (RealNode node = withShortHeartbeat();
+        try (InProcessNode node = withShortHeartbeat();
                 HadronClient client = HadronClient.connect(node.url())) {
             define(client, "");
             Streams.publish(client, "tasks", 1, i -> Event.record(null, "one"));
@@ -280,8 +288,8 @@ class GroupRestartTest {
     }
 
     @Test
-    void anAckAfterTheAckTimeoutIsStale() throws Exception {
-        try (RealNode node = new RealNode(data).start();
+    void anAckAfterTheAckTimeoutIsStale() {
+        try (InProcessNode node = new InProcessNode(data);
                 HadronClient client = HadronClient.connect(node.url())) {
             define(client, ", ackTimeout: 2s");
             Streams.publish(client, "tasks", 1, i -> Event.record(null, "one"));

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 class HttpKillTest {
     private static final int MESSAGES = 240;
     private static final int WORKERS = 3;
+    private static final int VICTIM = 1;
+    private static final int SURVIVOR = 2;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final String RECEIVE = "/groups/default/billing/receive?lease=1h";
 
@@ -54,8 +56,8 @@ class HttpKillTest {
 
     @Test
     void nothingIsLostAndNoConfirmedMessageReturns(@TempDir Path folder) throws Exception {
-        try (RealCluster cluster = RealCluster.start(folder, 3);
-                HadronClient client = cluster.connect();
+        try (RealCluster cluster = RealCluster.start(folder, 1);
+                HadronClient client = grow(cluster);
                 http) {
             client.admin()
                     .apply(
@@ -73,13 +75,12 @@ class HttpKillTest {
                 }
                 publisher.flush();
             }
-            for (int node = 1; node <= 3; node++) {
-                ports.put(node, cluster.node(node).adminPort());
-            }
             reached("published");
-            int victim = RealCluster.leader(client, "orders", 0);
-            int survivor = victim % 3 + 1;
-            JsonNode orphan = post(victim, RECEIVE + "&wait=60s", "");
+            RealCluster.await(
+                    client,
+                    "the victim leads",
+                    status -> RealCluster.find(status, VICTIM).leaders() > 0);
+            JsonNode orphan = post(VICTIM, RECEIVE + "&wait=60s", "");
             List<CompletableFuture<Void>> workers =
                     IntStream.range(0, WORKERS)
                             .mapToObj(first ->
@@ -90,10 +91,10 @@ class HttpKillTest {
                 await().atMost(PATIENCE)
                         .pollInterval(Duration.ofMillis(2))
                         .until(() -> confirmed.size() > MESSAGES / 3);
-                cluster.node(victim).kill();
+                cluster.node(VICTIM).kill();
                 reached("killed");
                 counts.put("OK before the kill", confirmed.size());
-                await().atMost(PATIENCE).until(() -> isStale(survivor, orphan));
+                await().atMost(PATIENCE).until(() -> isStale(SURVIVOR, orphan));
                 reached("its ticket is stale");
                 await().atMost(PATIENCE).until(() -> unaccounted() == 0);
                 reached("all settled");
@@ -118,6 +119,16 @@ class HttpKillTest {
             assertThat(returned).isEmpty();
             assertThat(confirmed).containsKey(orphan.at("/0/value").asText());
         }
+    }
+
+    /** Adds the two nodes that survive, and connects to all three. */
+    private HadronClient grow(RealCluster cluster) {
+        ports.put(VICTIM, cluster.node(VICTIM).adminPort());
+        for (int node = 2; node <= 3; node++) {
+            ports.put(node, cluster.addInProcess().adminPort());
+        }
+        cluster.awaitVoters(3);
+        return cluster.connect();
     }
 
     private void reached(String step) {

@@ -100,7 +100,9 @@ class JoinTest {
 
     @Test
     void strangersAreRefusedAndAnyMemberTakesIn() throws Exception {
-        try (RealCluster cluster = RealCluster.start(folder, 2)) {
+        try (RealCluster cluster = new RealCluster(folder)) {
+            cluster.addInProcess();
+            cluster.addInProcess();
             RealNode stranger = cluster.add().set("HADRON_CLUSTER_SECRET", "not the one they have");
             assertThat(stranger.startExpectingExit()).isEqualTo(1);
             assertThat(stranger.log()).contains("cluster.secret");

@@ -13,6 +13,7 @@ import io.hadron.client.StartAt;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.fixtures.node.RealNode;
+import io.hadron.server.fixture.InProcessCluster;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,40 +26,40 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Events and outputs of the largest size pass two stages on real nodes. */
+/** Large events and outputs pass two stages. The campaign has those of the largest size. */
 @Tag("slow")
 @Timeout(600)
 class LargePipelineTest {
     private static final Duration LONG = Duration.ofMinutes(3);
     private static final byte[] KEY = {'k'};
     private static final int PARTITIONS = 3;
+    private static final int LARGEST = (100 << 20) - 100;
 
     @TempDir Path data;
-    private final byte[] value = new byte[(100 << 20) - 100];
+    private byte[] value = new byte[0];
 
-    LargePipelineTest() {
-        new Random(1).nextBytes(value);
+    @Test
+    void eventsOfSeveralPartitionsOutliveARestartOfTheirLeader() {
+        try (InProcessCluster cluster = new InProcessCluster(3)) {
+            HadronClient client = cluster.client();
+            publish(client, PARTITIONS, 3 << 20);
+            awaitInstances(client);
+            cluster.restart(RealCluster.leader(client, "in", 0));
+            finish(client, PARTITIONS);
+        }
     }
 
     @Test
-    void eventsOfSeveralPartitionsOutliveTheirLeader() throws Exception {
+    @Tag("campaign")
+    void theLargestEventsOutliveAKillOfTheirLeader() throws Exception {
         try (RealCluster cluster = new RealCluster(data)) {
             for (int i = 0; i < 3; i++) {
                 sized(cluster.add(), "-Xmx1g").start();
             }
             cluster.awaitVoters(3);
             try (HadronClient client = cluster.connect()) {
-                publish(client, PARTITIONS);
-                await().atMost(LONG)
-                        .untilAsserted(() ->
-                                assertThat(
-                                                client.admin()
-                                                        .pipelines()
-                                                        .instances(
-                                                                "p",
-                                                                InstanceFilter.ALL.withKey("k")))
-                                        .extracting(each -> each.event().key())
-                                        .containsExactly("k", "k", "k"));
+                publish(client, PARTITIONS, LARGEST);
+                awaitInstances(client);
                 RealNode leader = cluster.node(RealCluster.leader(client, "in", 0));
                 leader.kill();
                 leader.start();
@@ -74,9 +75,19 @@ class LargePipelineTest {
 
     @Test
     void aSmallNodeNamesTheHeapThatWorks() throws Exception {
-        try (RealNode node = sized(new RealNode(data), "-Xmx256m").start();
+        followTheAdvice("-Xmx96m", 20 << 20);
+    }
+
+    @Test
+    @Tag("campaign")
+    void theNamedHeapWorksForTheLargestEvents() throws Exception {
+        followTheAdvice("-Xmx256m", LARGEST);
+    }
+
+    private void followTheAdvice(String heap, int size) throws Exception {
+        try (RealNode node = sized(new RealNode(data), heap).start();
                 HadronClient client = HadronClient.connect(node.url())) {
-            publish(client, 1);
+            publish(client, 1, size);
             List<String> problems =
                     await().atMost(LONG)
                             .until(
@@ -99,7 +110,9 @@ class LargePipelineTest {
     }
 
     /** Publishes a large event and a small one to each of the first partitions. */
-    private void publish(HadronClient client, int partitions) {
+    private void publish(HadronClient client, int partitions, int size) {
+        value = new byte[size];
+        new Random(1).nextBytes(value);
         client.admin()
                 .apply(
                         ChangeSet.of(
@@ -124,6 +137,15 @@ spec:
                 publisher.publish(Event.record("small", "v").partition(i));
             }
         }
+    }
+
+    private static void awaitInstances(HadronClient client) {
+        InstanceFilter large = InstanceFilter.ALL.withKey("k");
+        await().atMost(LONG)
+                .untilAsserted(() ->
+                        assertThat(client.admin().pipelines().instances("p", large))
+                                .extracting(each -> each.event().key())
+                                .containsExactly("k", "k", "k"));
     }
 
     private void finish(HadronClient client, int partitions) {

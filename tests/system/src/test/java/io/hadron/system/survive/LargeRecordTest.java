@@ -14,6 +14,7 @@ import io.hadron.client.Reader;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.fixtures.node.RealNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,6 +51,7 @@ class LargeRecordTest {
     }
 
     @Test
+    @Tag("campaign")
     void aRecordOf90MegabytesIsPublishedReadAndConsumed() throws Exception {
         node.start();
         byte[] value = new byte[SIZE];
@@ -110,9 +112,9 @@ class LargeRecordTest {
     }
 
     @Test
-    void aDocumentThatTheNodeCannotKeepIsRefused() throws Exception {
-        node.set("HADRON_LIMITS_MAX_RECORD", "2MiB").start();
-        try (HadronClient client = HadronClient.connect(node.url())) {
+    void aDocumentThatTheNodeCannotKeepIsRefused() {
+        try (InProcessNode small = new InProcessNode(data, "limits.maxRecord=2MiB");
+                HadronClient client = HadronClient.connect(small.url())) {
             assertThatThrownBy(() -> client.admin().apply(stream("10MiB")))
                     .isInstanceOf(HadronException.class)
                     .hasMessageContaining(

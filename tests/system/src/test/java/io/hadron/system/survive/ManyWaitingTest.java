@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(3_600)
 class ManyWaitingTest {
-    private static final int FEW = Integer.getInteger("hadron.waiting.instances", 20_000);
+    private static final int FEW = Integer.getInteger("hadron.waiting.instances", 5_000);
     private static final int MANY = Integer.getInteger("hadron.waiting.instances", 400_000);
     private static final int SAMPLE = 100;
     private static final String IDLE =
@@ -79,18 +79,18 @@ class ManyWaitingTest {
 
     @Test
     void theySurviveAKillAPromotionAndARestore() throws Exception {
-        killPromoteAndRestore(FEW);
+        // With small snapshots, these few go through many checkpoints.
+        String often = "-Dhadron.dev.snapshot-bytes=" + (256 << 10);
+        killPromoteAndRestore(FEW, add(home).jvm(often).start(), add(other).jvm(often).start());
     }
 
     @Test
     @Tag("campaign")
     void moreThanFitTheHeapSurviveThemToo() throws Exception {
-        killPromoteAndRestore(MANY);
+        killPromoteAndRestore(MANY, add(home).start(), add(other).start());
     }
 
-    private void killPromoteAndRestore(int count) throws Exception {
-        RealNode node = add(home).start();
-        RealNode mirror = add(other).start();
+    private void killPromoteAndRestore(int count, RealNode node, RealNode mirror) throws Exception {
         Path backup = folder.resolve("backup");
         try (WaitingOrders shop = new WaitingOrders(home, "shop");
                 WaitingOrders copy = new WaitingOrders(other, "shop")) {

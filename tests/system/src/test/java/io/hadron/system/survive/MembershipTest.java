@@ -11,6 +11,7 @@ import io.hadron.client.admin.ClusterStatus;
 import io.hadron.client.admin.NodeMode;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.fixtures.node.RealNode;
+import io.hadron.server.fixture.InProcessCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,8 +68,8 @@ class MembershipTest {
     /** Of two nodes only one votes in the controller. It can leave, and the other one goes on. */
     @Test
     void theOnlyVoterCanBeRemoved() throws Exception {
-        try (RealCluster cluster = RealCluster.start(folder, 2);
-                HadronClient client = HadronClient.connect(cluster.node(2).url())) {
+        try (RealCluster cluster = RealCluster.start(folder, 1);
+                HadronClient client = HadronClient.connect(cluster.addInProcess().url())) {
             create(client, "live", 1);
             assertThat(client.admin().status().controllerVoters()).containsExactly("1");
             client.admin().nodeMode("1", NodeMode.DRAINING);
@@ -188,8 +189,8 @@ class MembershipTest {
 
     @Test
     void replicasChangeUnderLoad() throws Exception {
-        try (RealCluster cluster = RealCluster.start(folder, 3);
-                HadronClient client = cluster.connect()) {
+        try (InProcessCluster cluster = new InProcessCluster(3)) {
+            HadronClient client = cluster.client();
             create(client, "live", 1);
             try (Load load = Load.start(client, "live", PARTITIONS)) {
                 for (int replicas : new int[] {3, 2}) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ObjectRef;
-import io.hadron.fixtures.node.RealNode;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.frame.FrameKind;
 import io.hadron.proto.frame.Method;
@@ -12,6 +11,7 @@ import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.proto.wire.PartitionInfo;
 import io.hadron.proto.wire.StreamInfo;
 import io.hadron.proto.wire.WatchRequest;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +33,7 @@ class MetadataWatchTest {
     @Test
     void aWatchThatIsClosedAtOnceIsAnsweredAndFreesItsChannel() throws Exception {
         WatchRequest watch = WatchRequest.newBuilder().setStream("default/orders").build();
-        try (RealNode node = new RealNode(data).start();
+        try (InProcessNode node = new InProcessNode(data);
                 HadronClient client = HadronClient.connect(node.url())) {
             Streams.apply(client, STREAM.formatted("orders", 1));
             try (WireClient wire = WireClient.greeted(node.port())) {
@@ -58,9 +58,9 @@ class MetadataWatchTest {
 
     @Test
     void whatChangesIsToldAndOnlyThat() throws Exception {
-        try (RealNode node = new RealNode(data).start();
+        try (InProcessNode node = new InProcessNode(data);
                 HadronClient client = HadronClient.connect(node.url());
-                Wire wire = new Wire(node)) {
+                Wire wire = new Wire(node.port())) {
             Streams.apply(client, STREAM.formatted("orders", 2));
             MetadataResponse known =
                     wire.ask(

@@ -3,7 +3,6 @@ package io.hadron.system.survive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.HadronClient;
-import io.hadron.fixtures.node.RealNode;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.frame.Method;
@@ -12,6 +11,7 @@ import io.hadron.proto.wire.MetadataRequest;
 import io.hadron.proto.wire.MetadataResponse;
 import io.hadron.proto.wire.ProduceRequest;
 import io.hadron.proto.wire.ProduceResponse;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -42,9 +42,9 @@ class OldRecordsTest {
 
     @Test
     void whatRetentionWouldDeleteByMistakeIsRefused() throws Exception {
-        try (RealNode node = new RealNode(data).start();
+        try (InProcessNode node = new InProcessNode(data);
                 HadronClient client = HadronClient.connect(node.url());
-                Wire wire = new Wire(node)) {
+                Wire wire = new Wire(node.port())) {
             Streams.apply(
                     client,
                     "{kind: Stream, metadata: {name: hour}, spec: {retention: {time: 1h}}}\n---\n"

@@ -107,7 +107,17 @@ class OutageTest {
     }
 
     @Test
+    void allAreKilledAndStartAgain() throws Exception {
+        killAllAndStart(List.of(List.of(3, 1, 2)));
+    }
+
+    @Test
+    @Tag("campaign")
     void allAreKilledAndStartAgainInAnyOrder() throws Exception {
+        killAllAndStart(List.of(List.of(3, 1, 2), List.of(2, 3, 1)));
+    }
+
+    private void killAllAndStart(List<List<Integer>> orders) throws Exception {
         try (RealCluster cluster = RealCluster.start(folder, 3);
                 HadronClient client = cluster.connect()) {
             create(client);
@@ -117,7 +127,7 @@ class OutageTest {
                 load.awaitMore(500);
                 load.finish();
             }
-            for (List<Integer> order : List.of(List.of(3, 1, 2), List.of(2, 3, 1))) {
+            for (List<Integer> order : orders) {
                 for (int id : List.of(1, 2, 3)) {
                     cluster.node(id).kill();
                 }
@@ -129,7 +139,7 @@ class OutageTest {
                         client, "live", 100, i -> io.hadron.client.Event.record(null, "x" + i));
             }
             receipts = Streams.everything(client, "live");
-            assertThat(receipts.size()).isGreaterThanOrEqualTo(700);
+            assertThat(receipts.size()).isGreaterThanOrEqualTo(500 + 100 * orders.size());
         }
     }
 }

@@ -6,7 +6,7 @@ import io.hadron.client.Consumer;
 import io.hadron.client.Delivery;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
-import io.hadron.fixtures.node.RealNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,8 +23,8 @@ class PolledBatchTest {
     @TempDir private Path data;
 
     @Test
-    void onlyThePolledMessagesCountAsAttempts() throws Exception {
-        try (RealNode node = new RealNode(data).start();
+    void onlyThePolledMessagesCountAsAttempts() {
+        try (InProcessNode node = new InProcessNode(data);
                 HadronClient client = HadronClient.connect(node.url())) {
             Streams.apply(
                     client,

@@ -5,15 +5,19 @@ import static org.awaitility.Awaitility.await;
 import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.fixtures.node.RealNode;
 import io.hadron.fixtures.node.RealNodes;
+import io.hadron.server.fixture.InProcessNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Node processes, with a client that waits for their state. */
 final class RealCluster extends RealNodes {
+    private final List<InProcessNode> inProcess = new ArrayList<>();
 
     RealCluster(Path folder) {
         super(folder);
@@ -29,6 +33,33 @@ final class RealCluster extends RealNodes {
         return cluster;
     }
 
+    /**
+     * Starts one more node in this process, which costs far less, for a test that never kills it.
+     * Its entry in {@link #node} has only its address.
+     */
+    InProcessNode addInProcess() {
+        String others = addresses();
+        RealNode entry = add();
+        InProcessNode node =
+                new InProcessNode(
+                        entry.data(),
+                        "node.id=" + entry.setting("HADRON_NODE_ID"),
+                        "listen.port=" + entry.port(),
+                        "cluster.secret=" + SECRET,
+                        "cluster.join=" + others);
+        inProcess.add(node);
+        return node;
+    }
+
+    @Override
+    public void close() {
+        try {
+            inProcess.forEach(InProcessNode::close);
+        } finally {
+            super.close();
+        }
+    }
+
     HadronClient connect() {
         return HadronClient.connect("hadron://" + addresses());
     }
@@ -40,7 +71,14 @@ final class RealCluster extends RealNodes {
 
     /** Every group is led and has all its replicas. */
     void awaitWell() {
+        try (HadronClient client = connectPatiently()) {
+            awaitWell(client);
+        }
+    }
+
+    static void awaitWell(HadronClient client) {
         await(
+                client,
                 "all replicas in sync",
                 status ->
                         status.ready()

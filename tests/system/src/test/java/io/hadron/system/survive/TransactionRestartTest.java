@@ -54,7 +54,7 @@ class TransactionRestartTest {
             first.start();
             check(client, committed, open.id());
 
-            cluster.add().start();
+            cluster.addInProcess();
             await().atMost(SOON)
                     .until(() ->
                             client.admin()

@@ -33,7 +33,11 @@ final class Wire implements AutoCloseable {
     private long correlation;
 
     Wire(RealNode node) throws IOException, FrameException {
-        client = WireClient.greeted(node.port());
+        this(node.port());
+    }
+
+    Wire(int port) throws IOException, FrameException {
+        client = WireClient.greeted(port);
     }
 
     WireClient client() {

@@ -3,7 +3,6 @@ package io.hadron.system.survive;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")
-@Tag("campaign")
 class WorkerKillsOnOneNodeTest extends WorkerKills {
     WorkerKillsOnOneNodeTest() {
         super(1);
