@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import io.hadron.control.node.Partitions;
+import io.hadron.control.share.Shares;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.frame.FrameKind;
@@ -25,6 +27,7 @@ import io.hadron.proto.wire.WhoAmIRequest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -49,13 +52,16 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("slow")
 class FairSharesTest {
     private static final String FULL = "role lab holds its fair share";
-    private static final int CHUNK = 1_000;
+    private static final int LARGEST_LIMIT = 100_000;
 
     private final List<AutoCloseable> held = new ArrayList<>();
     private TestNode node;
     private List<String> lab;
     private List<String> others;
     private long correlation;
+
+    /** A hundredth of the limit that {@link #resize} sets. */
+    private int chunkSize = 10;
 
     /** Takes and keeps some of a share. Returns the refusal, or an empty text. */
     private interface Taking {
@@ -91,6 +97,7 @@ class FairSharesTest {
         for (AutoCloseable part : held.reversed()) {
             part.close();
         }
+        held.clear();
     }
 
     /**
@@ -148,6 +155,7 @@ class FairSharesTest {
     @DisplayName("topic subscriptions")
     void subscriptions() throws Exception {
         start();
+        resize(field(topics(), "subscriptions"));
         fill(
                 100,
                 FULL,
@@ -165,6 +173,7 @@ class FairSharesTest {
     @DisplayName("unanswered topic requests")
     void topicRequests() throws Exception {
         start();
+        resize(field(topics(), "questions"));
         byte[] record =
                 ByteString.copyFrom(BatchBuilder.single(1, null, null, List.of())).toByteArray();
         fill(
@@ -181,7 +190,7 @@ class FairSharesTest {
                                             .setResponds(true)
                                             .build());
                     try (WireClient asker = connect(token)) {
-                        for (int i = 0; i < CHUNK; i++) {
+                        for (int i = 0; i < chunkSize; i++) {
                             asker.send(
                                     FrameKind.REQUEST,
                                     Method.TOPIC_ASK,
@@ -208,6 +217,8 @@ class FairSharesTest {
                 TxOpenRequest.newBuilder().setGroup(partitionOf("_hadron/transactions")).build();
         WireClient probe = connect(node.adminToken());
         TestNode.until(() -> refusal(call(probe, Method.TX_OPEN, open)).isEmpty());
+        Partitions partitions = (Partitions) field(node.running(), "partitions");
+        resize(field(partitions.transactions(open.getGroup()), "term", "shares"));
         fill(
                 100,
                 FULL,
@@ -227,6 +238,40 @@ class FairSharesTest {
                                             .setThen(TxRequest.Then.TELL)
                                             .build());
                 });
+    }
+
+    @Test
+    @Tag("campaign")
+    void theLargestSharesHoldTheirWholeLimit() throws Exception {
+        chunkSize = LARGEST_LIMIT / 100;
+        subscriptions();
+        close();
+        topicRequests();
+        close();
+        transactions();
+    }
+
+    /** No setting lowers these limits, and filling them is a test of size. */
+    private void resize(Object shares) throws ReflectiveOperationException {
+        assertThat(((Shares) shares).limit()).isEqualTo(LARGEST_LIMIT);
+        Field limit = Shares.class.getDeclaredField("limit");
+        limit.setAccessible(true);
+        limit.setLong(shares, 100L * chunkSize);
+    }
+
+    private Object topics() throws ReflectiveOperationException {
+        Object gate = field(node.running(), "network", "context", "handler");
+        return field(gate, "handler", "api", "handlers", "topics");
+    }
+
+    private static Object field(Object owner, String... path) throws ReflectiveOperationException {
+        Object found = owner;
+        for (String name : path) {
+            Field field = found.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            found = field.get(found);
+        }
+        return found;
     }
 
     @Test
@@ -416,11 +461,11 @@ class FairSharesTest {
 
     private String chunk(WireClient client, Method method, LongFunction<MessageLite> header)
             throws Exception {
-        for (int i = 0; i < CHUNK; i++) {
+        for (int i = 0; i < chunkSize; i++) {
             client.send(FrameKind.REQUEST, method, ++correlation, header.apply(i));
         }
         String refusal = "";
-        for (int i = 0; i < CHUNK && refusal.isEmpty(); i++) {
+        for (int i = 0; i < chunkSize && refusal.isEmpty(); i++) {
             refusal = refusal(client.read());
         }
         return refusal;

@@ -45,14 +45,24 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class RecordLimitsTest {
     private static final int MIB = 1 << 20;
+    private static final String TINY_LINE = "{\"value\":1}\n";
     private static final PublisherOptions PACKED =
             PublisherOptions.defaults().withCompression(Compression.ZSTD);
 
     @Test
+    @Tag("campaign")
     void aFullBodyOfTinyLinesGetsAllItsReceipts() throws IOException {
+        assertAllReceipts(8 * MIB / TINY_LINE.length());
+    }
+
+    /** The node neither keeps so many records as objects, nor sends them all at once. */
+    @Test
+    void manyTinyLinesGetAllTheirReceipts() throws IOException {
+        assertAllReceipts(40_000);
+    }
+
+    private static void assertAllReceipts(int count) throws IOException {
         TestStream stream = TestStream.of("");
-        String line = "{\"value\":1}\n";
-        int count = 8 * MIB / line.length();
         var request =
                 (HttpURLConnection)
                         URI.create(stream.node().base() + Route.PREFIX + stream.path("timeout=4m"))
@@ -60,7 +70,7 @@ class RecordLimitsTest {
                                 .openConnection();
         request.setRequestProperty("Content-Type", Upload.NDJSON);
         request.setDoOutput(true);
-        request.getOutputStream().write(line.repeat(count).getBytes(UTF_8));
+        request.getOutputStream().write(TINY_LINE.repeat(count).getBytes(UTF_8));
         int receipts = 0;
         try (JsonParser in = new JsonFactory().createParser(request.getInputStream())) {
             for (in.nextToken(); in.nextToken() == JsonToken.START_OBJECT; in.skipChildren()) {
@@ -180,16 +190,24 @@ class RecordLimitsTest {
         assertThat(budget.used()).isZero();
     }
 
-    /**
-     * Together the followers unpack several times the budget. A few of the 900 places stay free for
-     * other tests.
-     */
     @Test
     void hundredsOfFollowersAllGetALargeBatch() throws IOException {
+        assertAllGetABatch(200, MIB / 2);
+    }
+
+    /** A few of the 900 places stay free for other tests. */
+    @Test
+    @Tag("campaign")
+    void followersInNearlyAllPlacesGetALargeBatch() throws IOException {
+        assertAllGetABatch(880, MIB / 8);
+    }
+
+    /** Together the followers unpack several times the budget. */
+    private static void assertAllGetABatch(int followers, int bytes) throws IOException {
         TestStream stream = TestStream.of("");
         List<Socket> sockets = new ArrayList<>();
         try {
-            while (sockets.size() < 880) {
+            while (sockets.size() < followers) {
                 Socket socket =
                         new Socket(InetAddress.getLoopbackAddress(), stream.node().adminPort());
                 sockets.add(socket);
@@ -203,7 +221,7 @@ class RecordLimitsTest {
                                         .getBytes(UTF_8));
                 assertThat(socket.getInputStream().readNBytes(12)).asString(UTF_8).endsWith("200");
             }
-            stream.add(List.of(event(0, "x".repeat(MIB / 8))), PACKED);
+            stream.add(List.of(event(0, "x".repeat(bytes))), PACKED);
             for (Socket socket : sockets) {
                 assertThat(socket.getInputStream().readAllBytes())
                         .asString(UTF_8)
