@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class KafkaParityTest {
     private static final int STEPS = 60;
+    private static final int SEEDS_OF_THE_BUILD = 16;
     private static final int SEEDS = 40;
     private static final int ROUND = 100;
     private static final Path TRANSCRIPTS = Path.of("target", "parity");
@@ -48,10 +49,17 @@ class KafkaParityTest {
     @Tag("slow")
     void answersDifferOnlyAsListed() throws Exception {
         Integer seed = Integer.getInteger("hadron.parity.seed");
-        if (seed != null) {
+        if (seed == null) {
+            compare(0, SEEDS_OF_THE_BUILD);
+        } else {
             compare(seed, Integer.getInteger("hadron.parity.seeds", 1));
-            return;
         }
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
+    void theFirstSeedsMeetEachDifferenceAndSendEachRequest() throws Exception {
         BothBrokers both = compare(0, SEEDS);
         assertThat(both.seen)
                 .as("differences that still occur")
