@@ -93,7 +93,7 @@ class FollowingPipelinesTest {
 
     /** The source may still be placing the last outputs. */
     private PromotionResult promoteAtRest(Site site) {
-        return Site.patiently()
+        return Site.leisurely()
                 .until(() -> promote(site, false, false), report -> report.failure() == null)
                 .json();
     }
@@ -144,7 +144,7 @@ class FollowingPipelinesTest {
                 .hasMessageContaining("separated from its output travel/paid");
 
         try (var _ = worker(east, new CountDownLatch(0))) {
-            Site.until(() ->
+            Site.eventually(() ->
                     String.valueOf(promote(west, false, true).json().pipelines().get(0).mayRepeat())
                             .contains("still has workers"));
             assertThat(promote(west, false, false).shortfall()).isEqualTo(FailureKind.CONFLICT);
@@ -200,12 +200,12 @@ class FollowingPipelinesTest {
         east.restart(1);
         publish(east, "created", "a", "b");
         // No probe asks for this round.
-        Site.until(() -> copiedOpen(west) == 2);
+        Site.eventually(() -> copiedOpen(west) == 2);
         east.stop(1);
         try {
             west.stop(1);
             west.restart(1);
-            Site.until(() ->
+            Site.eventually(() ->
                     Objects.equals(promote(west, true, true).json().pipelines().get(0).open(), 2L));
             assertThat(promote(west, true, false).json().pipelines().get(0).mayRepeat())
                     .isEqualTo("all stages and outputs since its last copy");
@@ -223,7 +223,7 @@ class FollowingPipelinesTest {
 
         east.admin().pipelines().pause("grown/fulfil");
         apply(east, SHOP.replace("partitions: 2", "partitions: 4"));
-        Site.until(() ->
+        Site.eventually(() ->
                 west.status("grown/orders", Probe.SOURCE_AND_PROGRESS).stream()
                                 .flatMap(row -> row.pipelines().stream())
                                 .filter(FollowerRow::paused)
@@ -261,7 +261,7 @@ class FollowingPipelinesTest {
 
         follow(west, false);
         apply(east, SHOP.replace("2d", "3d"));
-        Site.until(() ->
+        Site.eventually(() ->
                 LinkStatus.warnings(west, LinkStatus.of(west, shop))
                         .toString()
                         .contains("fulfil differs"));
@@ -313,7 +313,7 @@ class FollowingPipelinesTest {
         publish(east, "created", "a");
         publish(east, "approved", "a");
         follow(west, false);
-        Site.until(() -> copiedOpen(west) == 1);
+        Site.eventually(() -> copiedOpen(west) == 1);
         // An open transaction holds back the copy of the later output.
         try (Transaction open = east.client().begin()) {
             open.publish("gated/paid", Event.ofType("paid", "undecided"));

@@ -58,10 +58,10 @@ class FollowingSinkTest {
                     false,
                     _ -> {});
 
-            Site.until(() -> dryRun(target).contains("it waits for the mirror"));
+            Site.eventually(() -> dryRun(target).contains("it waits for the mirror"));
             assertThat(target.admin().group(sink(target).group()).lag()).isOne();
             source.apply("Role", "link", READER.formatted("'*'"));
-            Site.until(() -> dryRun(target).contains("\"mayLose\":false"));
+            Site.eventually(() -> dryRun(target).contains("\"mayLose\":false"));
             assertThat(target.admin().group(sink(target).group()).lag()).isZero();
 
             assertThatThrownBy(() -> dryRun(target, "default/orders"))

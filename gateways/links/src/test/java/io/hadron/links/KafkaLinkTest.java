@@ -301,7 +301,7 @@ class KafkaLinkTest {
 
         kafka.commit("late", "cut", new OffsetAndMetadata(1, "note"));
         kafka.commit("astray", "cut", new OffsetAndMetadata(5_000));
-        Site.until(() ->
+        Site.eventually(() ->
                 site.status("cut", Probe.SOURCE_AND_PROGRESS)
                         .getFirst()
                         .warnings()
@@ -327,7 +327,7 @@ class KafkaLinkTest {
             kafka.commit("eager", "orders", new OffsetAndMetadata(3));
             mirror("orders");
             site.awaitRows("orders", row -> row.end() == 2 && row.sourceEnd() == 3);
-            Site.until(() -> problemOf("orders").isEmpty());
+            Site.eventually(() -> problemOf("orders").isEmpty());
             assertThat(hadron.committed("billing", "orders"))
                     .contains(new OffsetAndMetadata(1, "note"));
             assertThat(hadron.committed("eager", "orders")).contains(new OffsetAndMetadata(2));
@@ -342,7 +342,7 @@ class KafkaLinkTest {
                         Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(2)),
                         billing.groupMetadata());
             }
-            Site.until(() ->
+            Site.eventually(() ->
                     problemOf("orders").contains("billing has offsets in an open transaction"));
             producer.commitTransaction();
         }
@@ -404,7 +404,7 @@ class KafkaLinkTest {
         disconnect("table");
         try (var producer = kafka.producer()) {
             producer.send(new ProducerRecord<>("table", "gone", null));
-            Site.until(() -> {
+            Site.eventually(() -> {
                 producer.send(new ProducerRecord<>("table", "other", "")).get();
                 return kafka.read("table", 0).stream().noneMatch(line -> line.contains("gone"));
             });

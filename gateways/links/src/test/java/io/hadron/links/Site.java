@@ -19,7 +19,9 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
+import org.awaitility.core.ConditionFactory;
 
 /** A cluster in this process, at either end of a link. Nodes count from 1. */
 final class Site extends InProcessCluster implements Call {
@@ -35,6 +37,15 @@ final class Site extends InProcessCluster implements Call {
     /** The second shared node. */
     static Site west() {
         return shared(Site.class, "west", () -> new Site(1));
+    }
+
+    /** Waits with long pauses, for looks that ask the source or start a round of copying. */
+    static ConditionFactory leisurely() {
+        return patiently().pollInterval(Duration.ofMillis(300));
+    }
+
+    static void eventually(Callable<Boolean> condition) {
+        leisurely().until(condition);
     }
 
     @Override

@@ -165,6 +165,7 @@ class ReaderOutageTest {
                 assertThat(stream.notices)
                         .noneMatch(text -> text.startsWith("shop") && text.contains(WAITS));
                 patiently()
+                        .pollInterval(Duration.ofMillis(250))
                         .untilAsserted(() ->
                                 assertThat(stream.metric("hadron_group_lag_messages"))
                                         .anyMatch(line -> line.contains("group=\"teams\"")));

@@ -1,7 +1,6 @@
 package io.hadron.tier;
 
 import static io.hadron.server.fixture.InProcessBroker.patiently;
-import static io.hadron.server.fixture.InProcessBroker.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,8 +19,11 @@ import io.hadron.operations.tier.TierPartition;
 import io.hadron.operations.tier.TierVerification;
 import io.hadron.operations.tier.TierVerification.Position;
 import io.hadron.operations.tier.TierVerifyResult;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.MethodOrderer;
@@ -50,16 +52,16 @@ class TierStatusTest {
         CLUSTER.bucket.outage(true);
         fill("mine", 3, 3);
         CLUSTER.apply("Role", "team", "allow: [{namespace: default, view: [mine]}]");
-        patiently()
+        leisurely()
                 .untilAsserted(() ->
                         assertThat(status("mine"))
                                 .allMatch(row ->
                                         row.problem().contains(CLUSTER.directory.toString())));
         // The outage can show before the records are older than the local time.
-        patiently()
+        leisurely()
                 .untilAsserted(
                         () -> assertThat(unsettled("mine")).contains("(and 2 more)", "outage"));
-        until(() -> unreachable().contains("Stream/default/mine"));
+        leisurely().until(() -> unreachable().contains("Stream/default/mine"));
 
         try (HadronClient team =
                 CLUSTER.connect(
@@ -73,10 +75,10 @@ class TierStatusTest {
         }
 
         CLUSTER.admin().delete(List.of(new ObjectRef("Stream", "default", "theirs")), true, false);
-        until(() -> unreachable().contains("Cluster"));
+        leisurely().until(() -> unreachable().contains("Cluster"));
         CLUSTER.bucket.heal();
         awaitTiered("mine");
-        until(() -> !unreachable().contains("Stream/default/mine"));
+        leisurely().until(() -> !unreachable().contains("Stream/default/mine"));
     }
 
     @Test
@@ -87,9 +89,9 @@ class TierStatusTest {
         MissingPacks packs = new MissingPacks(CLUSTER, "unread");
         var check = new TierVerification(CLUSTER, "default/unread", new Position(0, 0));
         assertThat(check.run((_, _, _) -> true).json().ok()).isFalse();
-        until(() -> status("unread").stream().allMatch(row -> row.problem().contains("missing")));
+        awaitRows("unread", row -> row.problem().contains("missing"));
         packs.putBack();
-        until(() -> status("unread").stream().allMatch(row -> row.problem().isEmpty()));
+        awaitRows("unread", row -> row.problem().isEmpty());
     }
 
     @Test
@@ -144,7 +146,7 @@ class TierStatusTest {
             assertThat(lost.tierBytes()).isPositive();
             assertThat(unsettled("single")).contains("has not answered");
             // A new term would have moved the end.
-            patiently().untilAsserted(() -> assertThat(status("resting")).isEqualTo(before));
+            leisurely().untilAsserted(() -> assertThat(status("resting")).isEqualTo(before));
             assertThat(CLUSTER.admin().dormantPartitions(resting)).hasSize(3);
 
             CLUSTER.bucket.heal();
@@ -162,13 +164,18 @@ class TierStatusTest {
             for (String name : List.of("c", "b", "a")) {
                 large.apply("Stream", name, "partitions: 700, retention: {local: {time: 1d}}");
             }
-            patiently()
+            leisurely()
                     .untilAsserted(() ->
                             assertThat(TierOverview.of(large, "", "").json())
                                     .hasSize(2_100)
                                     .doesNotHaveDuplicates()
                                     .allMatch(row -> row.end() != null));
         }
+    }
+
+    /** Each look asks all nodes, and some of the waits are long. */
+    private static ConditionFactory leisurely() {
+        return patiently().pollInterval(Duration.ofMillis(500));
     }
 
     private static void fill(String stream, int partitions, int replicas) {
@@ -193,8 +200,12 @@ class TierStatusTest {
                 CLUSTER, CLUSTER.admin().get("Stream", "default", stream).getFirst());
     }
 
+    private static void awaitRows(String stream, Predicate<TierPartition> wanted) {
+        leisurely().until(() -> status(stream).stream().allMatch(wanted));
+    }
+
     private static List<TierPartition> awaitTiered(String stream) {
-        return patiently()
+        return leisurely()
                 .until(
                         () -> status(stream),
                         rows ->

@@ -139,6 +139,7 @@ class TieredReadersTest {
         stream.admin.seek(stream.name, StartAt.time(Instant.ofEpochMilli(nowMs - 25_000)));
         assertThat(stream.progress().offsets().head()).isEqualTo(second);
         patiently()
+                .pollInterval(Duration.ofMillis(250))
                 .untilAsserted(() -> {
                     assertThat(stream.metric("hadron_group_lag_messages"))
                             .singleElement()
@@ -190,6 +191,7 @@ class TieredReadersTest {
                     .get();
         }
         patiently()
+                .pollInterval(Duration.ofMillis(250))
                 .untilAsserted(() -> {
                     assertThat(stream.metric("hadron_group_lag_messages"))
                             .singleElement()

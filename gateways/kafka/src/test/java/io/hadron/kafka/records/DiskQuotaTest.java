@@ -13,9 +13,11 @@ import io.hadron.client.Transaction;
 import io.hadron.kafka.fixture.TestCluster;
 import io.hadron.operations.Json;
 import io.hadron.operations.schema.ObjectRow;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.LongPredicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,7 @@ class DiskQuotaTest {
             long stored = topic.append(0, Batches.sequenced(7, 0, 0));
             topic.append(0, Batches.batchOf("x".repeat(100_000)));
             node.apply("Namespace", "default", "quota: {disk: 64KiB}");
-            until(() -> used(node, 1) > 100_000);
+            awaitUsed(node, 1, used -> used > 100_000);
             assertThat(
                             Json.tree(
                                             ObjectRow.of(
@@ -95,9 +97,9 @@ class DiskQuotaTest {
                     }
                 }
             }
-            cluster.onEachNode(node -> until(() -> used(cluster, node) / noise.length == 6));
+            cluster.onEachNode(node -> awaitUsed(cluster, node, used -> used / noise.length == 6));
             cluster.restart(2);
-            cluster.onEachNode(node -> until(() -> used(cluster, node) / noise.length == 6));
+            cluster.onEachNode(node -> awaitUsed(cluster, node, used -> used / noise.length == 6));
         }
     }
 
@@ -105,6 +107,13 @@ class DiskQuotaTest {
         var answer = topic.produce(Batches.batchOf("more"));
         RawTopic.assertError(answer.errorCode(), Errors.KAFKA_STORAGE_ERROR);
         assertThat(answer.errorMessage()).contains("disk quota of 64KiB", "spec.quota.disk");
+    }
+
+    /** A page of metrics is dear, so the looks are few. */
+    private static void awaitUsed(TestCluster cluster, int node, LongPredicate wanted) {
+        TestCluster.patiently()
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> wanted.test(used(cluster, node)));
     }
 
     private static long used(TestCluster cluster, int node) {

@@ -96,6 +96,7 @@ class ReplicationFactorTest {
         calls.set(topic(other), "unclean.leader.election.enable", "true");
         var doctor = new Doctor(cluster.hadron(), TestCluster.PATIENCE, ZoneOffset.UTC);
         TestCluster.patiently()
+                .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() ->
                         assertThat(new Findings().check(doctor, "default", false).json())
                                 .filteredOn(it -> it.object().equals("Namespace/default"))
@@ -146,6 +147,7 @@ class ReplicationFactorTest {
     private void awaitFindings(Finding.Kind... kinds) {
         var doctor = new Doctor(cluster.hadron(), TestCluster.PATIENCE, ZoneOffset.UTC);
         TestCluster.patiently()
+                .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() ->
                         assertThat(new Findings().check(doctor, "default", false).json())
                                 .filteredOn(it -> it.object().equals("Stream/default/" + name))
