@@ -13,6 +13,7 @@ import io.hadron.kafka.fixture.TestCluster;
 import io.hadron.kafka.topic.Brokers;
 import io.hadron.server.api.leaders.LeaderListing;
 import io.hadron.server.config.HostPort;
+import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -209,11 +210,14 @@ class FurtherListenersTest {
             // The listener returns on another port, which the client's watch must tell it.
             cluster.restart(3, LISTENERS);
             awaitListeners(3);
-            until(() -> {
-                publishToAll(publisher);
-                return cluster.metrics(3)
-                        .matches("(?s).*hadron_listener_connections\\{listener=\"out\"} [1-9].*");
-            });
+            patiently()
+                    .pollInterval(Duration.ofMillis(500))
+                    .untilAsserted(() -> {
+                        publishToAll(publisher);
+                        assertThat(cluster.metrics(3))
+                                .containsPattern(
+                                        "hadron_listener_connections\\{listener=\"out\"} [1-9]");
+                    });
         }
     }
 
