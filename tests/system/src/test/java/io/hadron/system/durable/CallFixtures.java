@@ -1,13 +1,13 @@
 package io.hadron.system.durable;
 
-import static io.hadron.server.fixture.InProcessBroker.patiently;
-import static io.hadron.server.fixture.InProcessBroker.until;
 import static io.hadron.system.durable.LoopFixtures.LATER;
 import static io.hadron.system.durable.LoopFixtures.key;
 import static io.hadron.system.durable.PipelineFixtures.await;
 import static io.hadron.system.durable.PipelineFixtures.finish;
 import static io.hadron.system.durable.PipelineFixtures.order;
 import static io.hadron.system.durable.PipelineFixtures.work;
+import static io.hadron.system.durable.Scene.patiently;
+import static io.hadron.system.durable.Scene.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

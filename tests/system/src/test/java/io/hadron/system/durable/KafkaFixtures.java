@@ -1,6 +1,6 @@
 package io.hadron.system.durable;
 
-import static io.hadron.server.fixture.InProcessBroker.patiently;
+import static io.hadron.system.durable.Scene.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.survival.Fate;

@@ -1,7 +1,7 @@
 package io.hadron.system.durable;
 
-import static io.hadron.server.fixture.InProcessBroker.patiently;
-import static io.hadron.server.fixture.InProcessBroker.until;
+import static io.hadron.system.durable.Scene.patiently;
+import static io.hadron.system.durable.Scene.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.cli.CliRun;
@@ -12,6 +12,7 @@ import io.hadron.server.node.ControllerRecovery;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /** The ways in which a hazard comes, with the operator's steps from the guides. */
 enum Play {
@@ -160,14 +161,18 @@ enum Play {
     }
 
     private static void retain(Scene scene, String retention) {
+        if (scene.exposed.isEmpty()) {
+            return;
+        }
+        StringBuilder command = new StringBuilder("apply -f -");
+        StringJoiner documents = new StringJoiner("\n---\n");
         scene.exposed.forEach((name, spec) -> {
-            CliRun run =
-                    Scene.attempt(
-                            scene.node,
-                            "apply -f - --allow-data-loss Stream/default/" + name,
-                            "{kind: Stream, metadata: {name: %s}, spec: {%s}}"
-                                    .formatted(name, spec + retention));
-            assertThat(run.code()).as(run.toString()).isZero();
+            command.append(" --allow-data-loss Stream/default/").append(name);
+            documents.add(
+                    "{kind: Stream, metadata: {name: %s}, spec: {%s}}"
+                            .formatted(name, spec + retention));
         });
+        CliRun run = Scene.attempt(scene.node, command.toString(), documents.toString());
+        assertThat(run.code()).as(run.toString()).isZero();
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.cli.CliRun;
 import io.hadron.core.survival.Hazard;
 import io.hadron.launch.FileTrees;
+import io.hadron.server.fixture.InProcessBroker;
 import io.hadron.server.fixture.InProcessCluster;
 import io.hadron.server.fixture.InProcessNode;
 import io.hadron.worker.Worker;
@@ -14,10 +15,13 @@ import io.hadron.worker.WorkerOptions;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster that all users of one play share. The hazard may put another node in its place. */
@@ -88,6 +92,16 @@ final class Scene implements AutoCloseable {
             worker.close();
             worker = null;
         }
+    }
+
+    /** Many users wait at a time, so a long wait asks less and less often. */
+    static ConditionFactory patiently() {
+        return InProcessBroker.patiently()
+                .pollInterval((polls, _) -> Duration.ofMillis(Math.min(25L * polls, 400)));
+    }
+
+    static void until(Callable<Boolean> condition) {
+        patiently().until(condition);
     }
 
     static CliRun attempt(InProcessNode at, String line, String input) {

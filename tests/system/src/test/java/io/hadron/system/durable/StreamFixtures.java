@@ -1,6 +1,6 @@
 package io.hadron.system.durable;
 
-import static io.hadron.server.fixture.InProcessBroker.until;
+import static io.hadron.system.durable.Scene.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

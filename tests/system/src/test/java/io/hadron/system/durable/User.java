@@ -1,8 +1,8 @@
 package io.hadron.system.durable;
 
 import static io.hadron.server.fixture.InProcessBroker.PATIENCE;
-import static io.hadron.server.fixture.InProcessBroker.patiently;
 import static io.hadron.server.fixture.InProcessBroker.unchecked;
+import static io.hadron.system.durable.Scene.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

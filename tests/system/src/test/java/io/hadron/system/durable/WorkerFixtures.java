@@ -1,7 +1,7 @@
 package io.hadron.system.durable;
 
 import static io.hadron.server.fixture.InProcessBroker.unchecked;
-import static io.hadron.server.fixture.InProcessBroker.until;
+import static io.hadron.system.durable.Scene.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -12,6 +12,7 @@ import io.hadron.core.model.Owned;
 import io.hadron.core.survival.Fate;
 import io.hadron.core.survival.Hazard;
 import io.hadron.operations.Json;
+import io.hadron.server.fixture.InProcessBroker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -208,7 +209,8 @@ final class WorkerFixtures {
         user.run("job submit $ --run wordcount --path $ --wait");
         String result = user.run("job result $");
         user.run("job submit $-half --run wordcount --path $ --parallel 1 --set sleep=500ms");
-        until(() -> user.get("/jobs/default/$-half").findPath("done").asInt() > 0);
+        // This wait asks often, since the job soon ends.
+        InProcessBroker.until(() -> user.get("/jobs/default/$-half").findPath("done").asInt() > 0);
         user.admin().pause(owned(user, Kind.JOB, user.own("$-half"), Owned.TASKS));
         return () -> {
             if (!user.has("job")) {
