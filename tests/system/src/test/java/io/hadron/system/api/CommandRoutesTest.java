@@ -147,6 +147,7 @@ class CommandRoutesTest {
                         .toList();
         assertThat(commands).contains("job cancel", "connector discard", "dlq redrive");
         await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofSeconds(1))
                 .untilAsserted(() -> {
                     for (boolean byCommand : List.of(false, true)) {
                         assertThat(tour.orders(byCommand))

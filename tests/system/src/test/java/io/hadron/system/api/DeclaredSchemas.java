@@ -22,9 +22,10 @@ final class DeclaredSchemas {
 
     /** Returns the mistakes of a value, given the description of a body or a response. */
     List<String> mistakes(JsonNode described, JsonNode value) {
-        ObjectNode root = Json.object().set("definitions", definitions);
-        root.putArray("allOf")
-                .add(strict(described.requiredAt("/content/application~1json/schema")));
+        JsonNode schema = strict(described.requiredAt("/content/application~1json/schema"));
+        ObjectNode root = Json.object();
+        root.putArray("allOf").add(schema);
+        addDefinitions(schema, root.putObject("definitions"));
         // The validator has its own version of Jackson, so it gets text.
         return VALIDATORS
                 .getSchema(root.toString())
@@ -32,6 +33,17 @@ final class DeclaredSchemas {
                 .stream()
                 .map(Object::toString)
                 .toList();
+    }
+
+    /** Adds only the definitions that a schema needs, since the validator loads all it gets. */
+    private void addDefinitions(JsonNode schema, ObjectNode needed) {
+        for (String reference : schema.findValuesAsText("$ref")) {
+            String name = reference.substring(reference.lastIndexOf('/') + 1);
+            if (!needed.has(name)) {
+                needed.set(name, definitions.required(name));
+                addDefinitions(needed.get(name), needed);
+            }
+        }
     }
 
     /** Translates a schema to JSON Schema, and closes its objects. */

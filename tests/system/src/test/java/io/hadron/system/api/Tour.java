@@ -99,6 +99,7 @@ final class Tour implements AutoCloseable {
             await(step.toString())
                     .pollInSameThread()
                     .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(500))
                     .atMost(PATIENCE)
                     .untilAsserted(() ->
                             assertThat(List.of(send(own), send(twin)))
