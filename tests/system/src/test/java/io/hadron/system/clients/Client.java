@@ -20,6 +20,31 @@ public enum Client {
 
     static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final int NO_TOOLS = 3;
+
+    /** Links the interpreter, since {@code python3} may be the slow script of a version manager. */
+    private static final String INSTALL_PYTHON =
+            """
+            "$0/packaging/build-client" python .
+            python=$(python3 -c 'import pip, sys; print(sys.executable)') || exit 3
+            "$python" -m pip install --no-index --disable-pip-version-check --target packages *.whl
+            ln -s "$python" python3
+            """;
+
+    /** The compiler is slow, so all test processes share the package of the same sources. */
+    private static final String INSTALL_TYPESCRIPT =
+            """
+            sum=$(find "$0"/{LICENSE,packaging/build-client,integrations/typescript} \\
+                -name node_modules -prune -o -type f -exec cksum {} + | sort | cksum | tr ' ' -)
+            kept=$0/tests/system/target/client-$sum.tgz
+            if [ ! -f "$kept" ]; then
+                "$0/packaging/build-client" typescript .
+                mv ./*.tgz "$kept.$$"
+                mv "$kept.$$" "$kept"
+            fi
+            cp "$kept" client.tgz
+            npm install --prefix . --offline --no-audit --no-update-notifier ./client.tgz
+            """;
+
     private static final Map<String, Path> INSTALLED = new HashMap<>();
 
     final String language;
@@ -45,8 +70,9 @@ public enum Client {
     /** Starts one of the programs in a working directory. */
     public Program start(
             Path folder, Map<String, String> variables, String program, String... arguments) {
+        String python = home().resolve("python3").toString();
         List<String> command =
-                new ArrayList<>(this == TYPESCRIPT ? List.of("node") : List.of("python3", "-u"));
+                new ArrayList<>(this == TYPESCRIPT ? List.of("node") : List.of(python, "-u"));
         command.add(home().resolve(program + ending).toString());
         command.addAll(List.of(arguments));
         Map<String, String> all = new HashMap<>(variables);
@@ -64,16 +90,9 @@ public enum Client {
                                     FileTrees.delete(home);
                                     return home;
                                 })));
-        String install =
-                this == TYPESCRIPT
-                        ? "npm install --prefix . --offline --no-audit --no-update-notifier ./*.tgz"
-                        : """
-                        python3 -m pip --version || exit 3
-                        python3 -m pip install --no-index --disable-pip-version-check --target packages *.whl
-                        """;
+        String install = this == TYPESCRIPT ? INSTALL_TYPESCRIPT : INSTALL_PYTHON;
         String script =
                 """
-                "$0/packaging/build-client" $1 .
                 cp "$0/integrations/$1/$2"/*$3 "$0"/examples/http/{*$3,shop.yaml} .
                 """;
         try (Program shell =

@@ -4,6 +4,8 @@ import static io.hadron.server.fixture.InProcessBroker.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.hadron.client.Event;
+import io.hadron.client.Publisher;
 import io.hadron.server.fixture.InProcessNode;
 import io.hadron.server.tls.TestTls;
 import io.hadron.system.clients.Relay.Reply;
@@ -13,7 +15,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -58,16 +60,16 @@ class ClientCallsTest {
     @TestFactory
     @Tag("slow")
     Stream<DynamicTest> readsAStreamThatIsTooWideForACursor() {
+        NODE.apply("Stream", "wide", "partitions: 300");
+        try (Publisher publisher = NODE.client().publisher("wide")) {
+            IntStream.rangeClosed(1, 3000)
+                    .mapToObj(n -> publisher.publishAsync(Event.record("" + n, "" + n)))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
         return both(scene -> {
-            scene.apply("{kind: Stream, metadata: {name: wide}, spec: {partitions: 300}}");
-            String stream = scene.namespace + "/wide";
-            scene.post(
-                    "/streams/" + stream + "/records",
-                    IntStream.rangeClosed(1, 3000)
-                            .mapToObj(n -> "{\"key\":\"" + n + "\",\"value\":\"" + n + "\"}\n")
-                            .collect(Collectors.joining()));
             Program calls = calls(scene);
-            until(() -> calls.ask("sum", stream, "first").equals("4501500"));
+            until(() -> calls.ask("sum", "default/wide", "first").equals("4501500"));
         });
     }
 

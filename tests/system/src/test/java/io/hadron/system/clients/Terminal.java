@@ -13,6 +13,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,9 @@ final class Terminal implements AutoCloseable {
     /** Runs a command and compares its output. A line {@code ...} stands for any lines. */
     void expect(String command, String output) throws Exception {
         if (LOOKS.matcher(command).matches()) {
-            patiently().untilAsserted(() -> compare(command, output));
+            patiently()
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> compare(command, output));
         } else {
             compare(command, output);
         }
@@ -99,7 +102,7 @@ final class Terminal implements AutoCloseable {
             classPath = classPathOf(jarsIn(command));
         } else if (command.endsWith(AS_WORKER)) {
             String java =
-                    "'%s' -XX:TieredStopAtLevel=1 -cp '%s'"
+                    "'%s' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '%s'"
                             .formatted(Jvm.program("java"), classPath);
             worker =
                     shell(
