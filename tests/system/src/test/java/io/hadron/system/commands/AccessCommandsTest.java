@@ -149,6 +149,7 @@ class AccessCommandsTest {
                         .out();
         expect(0, dev.stranger().variable("HADRON_TOKEN", "\ufeff" + secret), "whoami");
         await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(2))
                 .until(() -> dev.admin().run("doctor").out().contains("such as ending"));
     }
 

@@ -48,6 +48,7 @@ class AuditTest {
             assertThat(cli.run("sub", "_hadron/audit", "--group", "export", "--count", "1").out())
                     .contains("Stream/default/orders");
             await().atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofSeconds(1))
                     .until(() -> cli.run("cluster", "audit", "--all").out().contains("SUBSCRIBE"));
             CliRun newest = cli.run("cluster", "audit", "--from", "first", "--limit", "1");
             assertThat(newest.json()).singleElement().asString().contains("Role/auditor", "export");

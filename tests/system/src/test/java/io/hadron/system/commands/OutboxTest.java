@@ -51,6 +51,9 @@ class OutboxTest extends OutboxCommandFixture {
 
     private CliProcess connector;
 
+    /** The writers hurry only towards a kill, and leave the processors to the restarts. */
+    private volatile boolean hurried;
+
     OutboxTest(String dialect) {
         super(dialect);
     }
@@ -170,20 +173,21 @@ class OutboxTest extends OutboxCommandFixture {
                         connector = run(node.url(), config);
                         connector.awaitMessage("Standing by");
                     }
+                    hurried = true;
                     long goal = end(client) + 20 + random.nextInt(200);
                     await().atMost(SOON)
                             .pollInterval(Duration.ofMillis(50))
                             .until(() -> end(client) > goal);
                     switch (kill % 3) {
                         case 0 -> working.close();
-                        case 1 -> {
-                            database.kill();
-                            database.restart();
-                        }
-                        default -> {
-                            node.kill();
-                            node.restart();
-                        }
+                        case 1 -> database.kill();
+                        default -> node.kill();
+                    }
+                    hurried = false;
+                    if (kill % 3 == 1) {
+                        database.restart();
+                    } else if (kill % 3 == 2) {
+                        node.restart();
                     }
                 }
                 writing.set(false);
@@ -237,8 +241,7 @@ class OutboxTest extends OutboxCommandFixture {
                                     "INSERT INTO outbox (`key`, data) SELECT name, total FROM counters WHERE name = "
                                             + name));
                     connection.commit();
-                    // Writers at full speed would slow down the restarts.
-                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(hurried ? 5 : 100));
                 }
             } catch (SQLException away) {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));

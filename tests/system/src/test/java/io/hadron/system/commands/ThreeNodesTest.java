@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what operators see and do on a cluster of three node processes, started by one command. */
 @Tag("e2e")
+@Tag("slow")
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreeNodesTest {
@@ -70,23 +72,28 @@ class ThreeNodesTest {
         return json("node", "describe", id);
     }
 
+    /** Each look is a command with a connection of its own. */
+    private static ConditionFactory slowly() {
+        return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(500));
+    }
+
     private static void awaitWell() {
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> {
-                    JsonNode groups = json("cluster", "status").path("groups");
-                    return groups.path("underReplicated").asInt() == 0
-                            && groups.path("leaderless").asInt() == 0;
-                });
+        slowly().until(ThreeNodesTest::isWell);
+    }
+
+    private static boolean isWell() {
+        JsonNode groups = json("cluster", "status").path("groups");
+        return groups.path("underReplicated").asInt() == 0
+                && groups.path("leaderless").asInt() == 0;
     }
 
     @Test
     @Order(1)
     void nodesTellWhatTheyAre() {
         // On a busy machine a leader can move, and the balancer brings it back.
-        await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() ->
-                        assertThat(json("node", "list"))
-                                .allMatch(node -> node.path("leaders").asInt() == 2));
+        slowly().untilAsserted(() ->
+                assertThat(json("node", "list"))
+                        .allMatch(node -> node.path("leaders").asInt() == 2));
         JsonNode status = json("cluster", "status");
         assertThat(status.path("ready").asBoolean()).isTrue();
         assertThat(status.path("controllerVoters")).hasSize(3);
@@ -152,7 +159,6 @@ class ThreeNodesTest {
 
     @Test
     @Order(3)
-    @Tag("slow")
     void aDrainedNodeLeadsNothingAndClientsDoNotNotice() {
         try (HadronClient client = HadronClient.connect(cluster.url());
                 Publisher publisher = client.publisher("orders")) {
@@ -170,7 +176,7 @@ class ThreeNodesTest {
         }
         assertThat(json("node", "uncordon", "3").path("mode").asText()).isEqualTo("active");
         json("cluster", "rebalance");
-        await().atMost(Duration.ofSeconds(30)).until(() -> node("3").path("leaders").asInt() == 2);
+        slowly().until(() -> node("3").path("leaders").asInt() == 2);
     }
 
     @Test
@@ -214,7 +220,6 @@ class ThreeNodesTest {
 
     @Test
     @Order(6)
-    @Tag("slow")
     void allOfItStartsAgain() throws IOException, InterruptedException {
         json("node", "set", "2", "--zone", "b", "--rack", "r7");
         cluster.stop();
@@ -232,7 +237,6 @@ class ThreeNodesTest {
      */
     @Test
     @Order(7)
-    @Tag("slow")
     void allThatLostTheirMajorityIsRecoveredTogether() {
         String stream =
                 """
@@ -244,16 +248,13 @@ class ThreeNodesTest {
         assertThat(run("1\n2\n3\n", "pub", "pairs", "-q").code()).isZero();
         awaitWell();
         // A node that is taken for down during the apply gets no replica.
-        await().atMost(Duration.ofSeconds(60))
-                .pollInterval(Duration.ofMillis(500))
-                .until(ThreeNodesTest::spreadsPairs);
+        slowly().until(ThreeNodesTest::spreadsPairs);
         awaitWell();
         ProcessHandle.of(node("3").path("pid").asLong()).orElseThrow().destroyForcibly();
-        await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() ->
-                        assertThat(groups("unavailable"))
-                                .as(() -> json("cluster", "status") + " " + json("node", "list"))
-                                .isPositive());
+        slowly().untilAsserted(() ->
+                assertThat(groups("unavailable"))
+                        .as(() -> json("cluster", "status") + " " + json("node", "list"))
+                        .isPositive());
         int lost = groups("unavailable");
 
         CliRun foretold = recover("--all-lost", "--leader", "1");
@@ -281,7 +282,7 @@ class ThreeNodesTest {
         assertThat(rest.json())
                 .hasSize(lost - first.size())
                 .allMatch(row -> row.path("state").asText().equals("recovered"));
-        await().atMost(Duration.ofSeconds(60)).until(() -> groups("leaderless") == 0);
+        slowly().until(() -> groups("leaderless") == 0);
         assertThat(json("cluster", "audit")).hasSize(lost);
     }
 
