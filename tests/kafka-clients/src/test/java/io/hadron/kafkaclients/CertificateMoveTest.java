@@ -209,9 +209,14 @@ CN=shop,DENY,TOPIC,news,ALL
         Set<String> allowed = new TreeSet<>();
         for (var client : clients.entrySet()) {
             Map<String, Callable<?>> actions = new TreeMap<>();
-            try (Admin admin = Admin.create(client.getValue())) {
-                TOPICS.forEach(
-                        topic -> addActionsOnTopic(actions, admin, client.getValue(), topic));
+            var writer = with(client.getValue(), Map.of("enable.idempotence", "false"));
+            try (Admin admin = Admin.create(client.getValue());
+                    var producer = new KafkaProducer<String, String>(writer)) {
+                for (String topic : TOPICS) {
+                    var record = new ProducerRecord<>(topic, "key", "value");
+                    actions.put("writes " + topic, () -> producer.send(record).get());
+                    addActionsOnTopic(actions, admin, client.getValue(), topic);
+                }
                 for (String id : IDS) {
                     actions.put(
                             "sees the group " + id,
@@ -252,11 +257,6 @@ CN=shop,DENY,TOPIC,news,ALL
         var longer =
                 new AlterConfigOp(
                         new ConfigEntry("retention.ms", "999999999"), AlterConfigOp.OpType.SET);
-        actions.put(
-                "writes " + topic,
-                () ->
-                        SecuredMove.write(
-                                with(client, Map.of("enable.idempotence", "false")), topic));
         actions.put("reads " + topic, () -> read(client, topic));
         actions.put(
                 "sees " + topic, () -> admin.describeTopics(List.of(topic)).allTopicNames().get());

@@ -28,6 +28,8 @@ final class ClientTrial {
     /** Some clients compress only if the batch shrinks. */
     private static final String PADDING = "x".repeat(200);
 
+    final Feed feed;
+
     private final Scene scene;
     private final Client client;
     private final Topic topic;
@@ -35,7 +37,6 @@ final class ClientTrial {
     private final Program producer;
     private final Optional<Program> copier;
     private final List<Program> members = new ArrayList<>();
-    private final Feed feed;
     private final long begunMs = System.currentTimeMillis();
 
     /** Starts the programs. */

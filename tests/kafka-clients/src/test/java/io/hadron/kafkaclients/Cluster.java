@@ -11,7 +11,6 @@ import io.hadron.client.admin.ClusterStatus;
 import io.hadron.fixtures.node.RealNode;
 import io.hadron.fixtures.node.RealNodes;
 import io.hadron.launch.FileTrees;
-import io.hadron.launch.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +38,7 @@ final class Cluster implements AutoCloseable {
         for (int id = 1; id <= NODES; id++) {
             RealNode node =
                     nodes.add()
-                            .jvmFlags(Jvm.frugalFlags("-Xmx512m"))
+                            .jvm("-Xmx512m")
                             .withKafka()
                             .set("HADRON_KAFKA_AUTO_CREATE", "false")
                             .logTo(logs.resolve("node-" + id + ".log"));

@@ -20,21 +20,35 @@ final class Feed implements AutoCloseable {
     private final AtomicInteger count = new AtomicInteger();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final FutureTask<Integer> feeding;
+    private final AtomicInteger limit = new AtomicInteger(Integer.MAX_VALUE);
 
     Feed(Target target) {
         feeding =
                 new FutureTask<>(() -> {
                     while (!stopped.await(PACE.toMillis(), TimeUnit.MILLISECONDS)) {
-                        target.accept(count.getAndIncrement());
+                        if (count.get() < limit.get()) {
+                            target.accept(count.getAndIncrement());
+                        }
                     }
                     return count.get();
                 });
         Thread.ofPlatform().name("feed").daemon().start(feeding);
     }
 
-    /** Returns a count that gives each partition a key that is not handed out yet. */
+    /** Returns a count that gives each partition a new key. Even a resting feed reaches it. */
     int ahead() {
-        return count.get() + Scene.PARTITIONS;
+        int goal = count.get() + Scene.PARTITIONS;
+        limit.accumulateAndGet(goal, Math::max);
+        return goal;
+    }
+
+    /** Hands out this many further keys, and then only those that a wait needs. */
+    void restAfter(int keys) {
+        limit.set(count.get() + keys);
+    }
+
+    void resume() {
+        limit.set(Integer.MAX_VALUE);
     }
 
     /** Returns the number of keys, or throws the failure of the target. */

@@ -53,6 +53,8 @@ record JavaProgram(String classPath) {
                         "-Xmx1g",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
                         "--enable-native-access=ALL-UNNAMED",
                         // Flink and Spark reach into the JDK.
                         "--add-opens=java.base/java.lang=ALL-UNNAMED",

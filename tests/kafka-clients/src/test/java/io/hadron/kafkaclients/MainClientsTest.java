@@ -16,9 +16,11 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * The short form of {@link AllClientsTest}: three libraries work at the same time, over one kill.
+ * Each record costs a transaction, so records flow freely only around the kill.
  */
 @Tag("slow")
 class MainClientsTest {
+    private static final int KEYS_IN_OUTAGE = 30;
     private static final Map<String, ClientTrial> TRIALS = new LinkedHashMap<>();
     private static final Map<String, TestAbortedException> MISSING = new HashMap<>();
     private static final List<Scene> SCENES = new ArrayList<>();
@@ -32,8 +34,11 @@ class MainClientsTest {
         start("librdkafka", () -> Client.librdkafka(Client.DEBIAN_PYTHON, Client.CLASSIC));
         start("kafkajs", Client::kafkaJs);
         TRIALS.values().forEach(ClientTrial::awaitWork);
+        TRIALS.values().forEach(trial -> trial.feed.resume());
+        TRIALS.get("java").awaitWork();
         // Each node leads partitions of each topic.
         TRIALS.get("java").killLeader();
+        TRIALS.values().forEach(trial -> trial.feed.restAfter(KEYS_IN_OUTAGE));
     }
 
     private static void start(String name, Callable<Client> installed) throws Exception {
@@ -41,6 +46,7 @@ class MainClientsTest {
             Client client = installed.call();
             SCENES.add(new Scene(cluster, "main-" + name));
             TRIALS.put(name, new ClientTrial(SCENES.getLast(), client));
+            TRIALS.get(name).feed.restAfter(Scene.PARTITIONS);
         } catch (TestAbortedException e) {
             MISSING.put(name, e);
         }

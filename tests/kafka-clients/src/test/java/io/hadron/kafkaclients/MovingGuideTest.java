@@ -34,6 +34,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.ResourceType;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -222,17 +223,12 @@ class MovingGuideTest {
         write(move.atKafka(), "nightly");
         String stray = "default/nightly lacks: offsets 1 to 1 of partition 0";
         assertThat(move.run(0, "link promote night").err()).contains(stray);
-        patiently()
-                .untilAsserted(
-                        () -> assertThat(move.run(0, "link status night").err()).contains(stray));
-        patiently()
-                .untilAsserted(() -> assertThat(move.run("doctor -o json").out()).contains(stray));
+        eventually(() -> assertThat(move.run(0, "link status night").err()).contains(stray));
+        eventually(() -> assertThat(move.run("doctor -o json").out()).contains(stray));
 
         move.source.deleteTopics(List.of("nightly")).all().get();
-        patiently()
-                .untilAsserted(() ->
-                        assertThat(move.run(0, "link status night").err())
-                                .doesNotContain("warning"));
+        eventually(
+                () -> assertThat(move.run(0, "link status night").err()).doesNotContain("warning"));
     }
 
     @Test
@@ -256,10 +252,9 @@ class MovingGuideTest {
                 .incrementalAlterConfigs(Map.of(resource("two..b"), List.of(longer)))
                 .all()
                 .get();
-        patiently()
-                .untilAsserted(() ->
-                        assertThat(move.run(0, "link status two").err())
-                                .contains("retention.time is 7d here, but 30d at the source"));
+        eventually(() ->
+                assertThat(move.run(0, "link status two").err())
+                        .contains("retention.time is 7d here, but 30d at the source"));
 
         try (var early = new KafkaConsumer<String, String>(move.atHadron("group.id=both"))) {
             assertThat(firstOffset(early, "two..a")).isOne();
@@ -405,6 +400,11 @@ class MovingGuideTest {
                         (each.path("kind") + " " + each.path("name") + " " + each.path("topics"))
                                 .replace("\"", ""))
                 .toList();
+    }
+
+    /** Looks seldom, since each command makes a TLS connection. */
+    private static void eventually(ThrowingRunnable assertion) {
+        patiently().pollInterval(Duration.ofSeconds(2)).untilAsserted(assertion);
     }
 
     private static ConditionFactory patiently() {
