@@ -100,12 +100,23 @@ class FormatTwoTest {
     @Test
     @Tag("slow")
     void damageAnywhereInTheLastPointIsRefusedBeforeAnyChange() {
+        damageEvery(305);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
+    void damageAtManyPlacesIsRefusedBeforeAnyChange() {
+        damageEvery(61);
+    }
+
+    private void damageEvery(int bytes) {
         String file =
                 store.files.keySet().stream()
                         .filter(name -> name.contains("/0000000002-"))
                         .findAny()
                         .orElseThrow();
-        for (int at = 0; at < store.bytes(file).length; at += 61) {
+        for (int at = 0; at < store.bytes(file).length; at += bytes) {
             MemoryStore bad = MemoryStore.copyOf(store);
             bad.bytes(file)[at] ^= 1;
             assertThat(Inspection.verify(bad, null, _ -> {}).failure()).hasMessageContaining(file);
