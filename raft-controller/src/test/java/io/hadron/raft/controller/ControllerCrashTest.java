@@ -41,7 +41,7 @@ class ControllerCrashTest {
     @Test
     @Tag("campaign")
     void whatWasConfirmedSurvivesManyKills() throws Exception {
-        killAndCheck(Integer.getInteger("hadron.kill.rounds", 8));
+        killAndCheck(Math.max(2, Integer.getInteger("hadron.kill.rounds", 8)));
     }
 
     private void killAndCheck(int rounds) throws Exception {
