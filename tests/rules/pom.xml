@@ -15,8 +15,8 @@
 
   <properties>
     <test.forks>2</test.forks>
-    <!-- ArchUnit keeps a model of all classes on the heap. -->
-    <test.jvm.heap>-Xmx1536m -XX:+UseSerialGC</test.jvm.heap>
+    <!-- ArchUnit keeps a model of all classes on the heap, and each growth of the heap costs a full collection. -->
+    <test.jvm.heap>-Xms1536m -Xmx1536m -XX:+UseSerialGC</test.jvm.heap>
   </properties>
 
   <dependencies>

@@ -22,7 +22,9 @@ import io.hadron.server.api.planted.FramingHandler;
 import io.hadron.server.planted.SideDoor;
 import io.hadron.server.planted.Trespasser;
 import io.hadron.storage.NosyPort;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A rule that can not fail holds nothing: each kind of rule catches an offender planted for it. */
 @Tag("slow")
 class PlantedOffendersTest {
+    /** An import also reads all classes of the JDK and of libraries that the offenders name. */
+    private static final Map<List<Class<?>>, JavaClasses> IMPORTED = new HashMap<>();
 
     @ParameterizedTest
     @ValueSource(
@@ -205,7 +209,9 @@ class PlantedOffendersTest {
     }
 
     private static List<String> violations(String rule, Class<?>... offenders) {
-        JavaClasses classes = new ClassFileImporter().importClasses(offenders);
+        JavaClasses classes =
+                IMPORTED.computeIfAbsent(
+                        List.of(offenders), types -> new ClassFileImporter().importClasses(types));
         return Walls.all().get(rule).evaluate(classes).getFailureReport().getDetails();
     }
 }

@@ -10,6 +10,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static io.hadron.rules.walls.DependencyCondition.notDependOn;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
@@ -149,15 +150,12 @@ final class Walls {
     }
 
     private static ArchRule layer(String name, List<String> above) {
-        return noClasses()
+        String[] hidden =
+                above.stream().map(each -> "io.hadron." + each + "..").toArray(String[]::new);
+        return classes()
                 .that()
                 .resideInAPackage("io.hadron." + name + "..")
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(
-                        above.stream()
-                                .map(each -> "io.hadron." + each + "..")
-                                .toArray(String[]::new))
+                .should(notDependOn(resideInAnyPackage(hidden)))
                 .because("a layer must be readable without those that build on it");
     }
 
@@ -246,11 +244,10 @@ final class Walls {
                 DescribedPredicate.describe(
                         "are not offered to tools",
                         type -> !offered.contains(type.getBaseComponentType().getName()));
-        return noClasses()
+        return classes()
                 .that()
                 .resideOutsideOfPackage("io.hadron.client..")
-                .should()
-                .dependOnClassesThat(resideInAPackage("io.hadron.client.internal..").and(hidden))
+                .should(notDependOn(resideInAPackage("io.hadron.client.internal..").and(hidden)))
                 .because("the client must be free to change all that ClientTools does not offer");
     }
 
@@ -258,13 +255,11 @@ final class Walls {
         var own = "io.hadron." + module + "..";
         var allowed = new ArrayList<>(List.of(own));
         seen.forEach(name -> allowed.add("io.hadron." + name + ".."));
-        return noClasses()
+        var visible = resideInAnyPackage(allowed.toArray(String[]::new));
+        return classes()
                 .that()
                 .resideInAPackage(own)
-                .should()
-                .dependOnClassesThat(
-                        resideInAPackage("io.hadron..")
-                                .and(not(resideInAnyPackage(allowed.toArray(String[]::new)))))
+                .should(notDependOn(resideInAPackage("io.hadron..").and(not(visible))))
                 .because("Sights lists what each module may see, and ADR 1 says why")
                 .allowEmptyShould(true);
     }
@@ -295,14 +290,12 @@ final class Walls {
     }
 
     private static ArchRule library(String library, List<String> users) {
-        return noClasses()
+        return classes()
                 .that()
                 .resideInAPackage("io.hadron..")
                 .and()
                 .resideOutsideOfPackages(users.toArray(String[]::new))
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(library)
+                .should(notDependOn(resideInAPackage(library)))
                 .because("a library that stays behind one package can be replaced")
                 .allowEmptyShould(true);
     }

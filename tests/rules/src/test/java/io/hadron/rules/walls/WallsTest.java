@@ -8,19 +8,23 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 
 /** Production code keeps every rule. */
 @Tag("slow")
+@TestInstance(Lifecycle.PER_CLASS)
 class WallsTest {
 
-    private static final JavaClasses PRODUCTION = Walls.production();
+    /** Not static, since it would fill the heap of all later classes. */
+    private final JavaClasses production = Walls.production();
 
     @TestFactory
     Stream<DynamicTest> holds() {
         return Walls.all().entrySet().stream()
                 .map(rule ->
                         DynamicTest.dynamicTest(
-                                rule.getKey(), () -> rule.getValue().check(PRODUCTION)));
+                                rule.getKey(), () -> rule.getValue().check(production)));
     }
 
     /** A rule that looks at nothing holds too easily: every module must be in sight. */
@@ -50,7 +54,7 @@ class WallsTest {
                     "spring",
                     "outbox"
                 }) {
-            assertThat(PRODUCTION.containPackage("io.hadron." + root))
+            assertThat(production.containPackage("io.hadron." + root))
                     .as("classes of io.hadron.%s on the class path", root)
                     .isTrue();
         }
