@@ -170,7 +170,6 @@
                   <includes>
                     <include>io/hadron/server/config/ConfigReference*</include>
                     <include>io/hadron/server/fixture/**</include>
-                    <include>io/hadron/server/node/ShortDrill*</include>
                     <include>io/hadron/server/oidc/FakeIssuer*</include>
                     <include>io/hadron/server/registry/StubRegistry*</include>
                     <include>io/hadron/server/tls/TestTls*</include>

@@ -16,6 +16,9 @@ import java.util.function.Function;
  * administrators. Nothing is taken away from a holder. Thread-safe.
  */
 public final class Shares {
+    /** Tests lower the limits of {@link #large} with this system property. */
+    public static final String LARGE_LIMIT_PROPERTY = "hadron.dev.large-limit";
+
     private final long limit;
     private final AtomicLong used = new AtomicLong();
 
@@ -26,6 +29,11 @@ public final class Shares {
 
     public Shares(long limit) {
         this.limit = limit;
+    }
+
+    /** Divides a limit that has no setting, and takes long to fill. */
+    public static Shares large(long limit) {
+        return new Shares(Long.getLong(LARGE_LIMIT_PROPERTY, limit));
     }
 
     /**

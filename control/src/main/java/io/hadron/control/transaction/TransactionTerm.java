@@ -68,7 +68,7 @@ final class TransactionTerm {
     private final Map<Long, RunningTransaction> running = new LinkedHashMap<>();
 
     /** The transactions whose clients wait for the outcome. */
-    private final Shares shares = new Shares(TransactionLimits.OPEN_PER_CONTROLLER);
+    private final Shares shares = Shares.large(TransactionLimits.OPEN_PER_CONTROLLER);
 
     private final long sinceNanos;
     private long lastChannel;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import io.hadron.control.node.Partitions;
 import io.hadron.control.share.Shares;
 import io.hadron.fixtures.wire.WireClient;
 import io.hadron.proto.batch.BatchBuilder;
@@ -27,7 +26,6 @@ import io.hadron.proto.wire.WhoAmIRequest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -38,6 +36,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,7 +51,6 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("slow")
 class FairSharesTest {
     private static final String FULL = "role lab holds its fair share";
-    private static final int LARGEST_LIMIT = 100_000;
 
     private final List<AutoCloseable> held = new ArrayList<>();
     private TestNode node;
@@ -60,8 +58,8 @@ class FairSharesTest {
     private List<String> others;
     private long correlation;
 
-    /** A hundredth of the limit that {@link #resize} sets. */
-    private int chunkSize = 10;
+    /** A hundredth of the shares that have a large fixed limit. */
+    private int chunkSize;
 
     /** Takes and keeps some of a share. Returns the refusal, or an empty text. */
     private interface Taking {
@@ -87,6 +85,13 @@ class FairSharesTest {
         others = List.of(node.token("shop"), node.adminToken());
     }
 
+    /** No setting lowers the large limits, and filling them is a test of size. */
+    @BeforeEach
+    void lowerLargeLimits() {
+        chunkSize = 10;
+        System.setProperty(Shares.LARGE_LIMIT_PROPERTY, "1000");
+    }
+
     private <T extends AutoCloseable> T keep(T part) {
         held.add(part);
         return part;
@@ -98,6 +103,7 @@ class FairSharesTest {
             part.close();
         }
         held.clear();
+        System.clearProperty(Shares.LARGE_LIMIT_PROPERTY);
     }
 
     /**
@@ -155,7 +161,6 @@ class FairSharesTest {
     @DisplayName("topic subscriptions")
     void subscriptions() throws Exception {
         start();
-        resize(field(topics(), "subscriptions"));
         fill(
                 100,
                 FULL,
@@ -173,7 +178,6 @@ class FairSharesTest {
     @DisplayName("unanswered topic requests")
     void topicRequests() throws Exception {
         start();
-        resize(field(topics(), "questions"));
         byte[] record =
                 ByteString.copyFrom(BatchBuilder.single(1, null, null, List.of())).toByteArray();
         fill(
@@ -217,8 +221,6 @@ class FairSharesTest {
                 TxOpenRequest.newBuilder().setGroup(partitionOf("_hadron/transactions")).build();
         WireClient probe = connect(node.adminToken());
         TestNode.until(() -> refusal(call(probe, Method.TX_OPEN, open)).isEmpty());
-        Partitions partitions = (Partitions) field(node.running(), "partitions");
-        resize(field(partitions.transactions(open.getGroup()), "term", "shares"));
         fill(
                 100,
                 FULL,
@@ -243,35 +245,13 @@ class FairSharesTest {
     @Test
     @Tag("campaign")
     void theLargestSharesHoldTheirWholeLimit() throws Exception {
-        chunkSize = LARGEST_LIMIT / 100;
+        chunkSize = 1_000;
+        System.clearProperty(Shares.LARGE_LIMIT_PROPERTY);
         subscriptions();
         close();
         topicRequests();
         close();
         transactions();
-    }
-
-    /** No setting lowers these limits, and filling them is a test of size. */
-    private void resize(Object shares) throws ReflectiveOperationException {
-        assertThat(((Shares) shares).limit()).isEqualTo(LARGEST_LIMIT);
-        Field limit = Shares.class.getDeclaredField("limit");
-        limit.setAccessible(true);
-        limit.setLong(shares, 100L * chunkSize);
-    }
-
-    private Object topics() throws ReflectiveOperationException {
-        Object gate = field(node.running(), "network", "context", "handler");
-        return field(gate, "handler", "api", "handlers", "topics");
-    }
-
-    private static Object field(Object owner, String... path) throws ReflectiveOperationException {
-        Object found = owner;
-        for (String name : path) {
-            Field field = found.getClass().getDeclaredField(name);
-            field.setAccessible(true);
-            found = field.get(found);
-        }
-        return found;
     }
 
     @Test

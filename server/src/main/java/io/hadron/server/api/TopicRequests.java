@@ -49,8 +49,8 @@ final class TopicRequests {
 
     private final TopicRouter router;
     private final ProducerBatchChecks checks;
-    private final Shares subscriptions = new Shares(MAX_SUBSCRIPTIONS);
-    private final Shares questions = new Shares(MAX_QUESTIONS);
+    private final Shares subscriptions = Shares.large(MAX_SUBSCRIPTIONS);
+    private final Shares questions = Shares.large(MAX_QUESTIONS);
     private final Supplier<MetadataView> metadata;
 
     TopicRequests(TopicRouter router, ProducerBatchChecks checks, Supplier<MetadataView> metadata) {

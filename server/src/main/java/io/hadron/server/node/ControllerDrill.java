@@ -24,11 +24,9 @@ final class ControllerDrill {
     /** Set by the launcher for a cluster whose first node is recorded. */
     private static final boolean RECORDED = System.getProperty("hadron.dev.record") != null;
 
+    private static final int COMMANDS = Integer.getInteger("hadron.dev.drill-commands", 250);
     private static final int RECORDED_COMMANDS = 1_500;
     private static final int RECORDED_PER_LEADER = 500;
-
-    /** Tests that run many nodes in their own process reduce this value. */
-    static volatile int commands = 250;
 
     private final NodeId self;
     private final ClusterController controller;
@@ -61,7 +59,7 @@ final class ControllerDrill {
         try {
             long begun = System.nanoTime();
             long last = 0;
-            for (int i = 0; i < commands; i++) {
+            for (int i = 0; i < COMMANDS; i++) {
                 long asked = System.nanoTime();
                 if (!send()) {
                     return; // the controller is not available: stop the drill
@@ -71,7 +69,7 @@ final class ControllerDrill {
             }
             LOG.debug(
                     "warmed up with {} commands in {} ms, the last one took {} us",
-                    commands,
+                    COMMANDS,
                     (System.nanoTime() - begun) / 1_000_000,
                     last / 1_000);
         } catch (InterruptedException e) {
