@@ -54,6 +54,11 @@ interface Campaign {
 
     Group group();
 
+    /** Returns the name, and whatever a reader needs to repeat this run. */
+    default String title(Setup setup) {
+        return name();
+    }
+
     ProcessBuilder process(Setup setup) throws IOException;
 
     /** Reads the reports of the ended process. A missing report is never good. */

@@ -18,6 +18,9 @@ final class CampaignRequest {
     @Option(names = "--brief")
     boolean brief;
 
+    @Option(names = "--core")
+    boolean core;
+
     @Option(names = "--again")
     boolean again;
 
@@ -30,7 +33,13 @@ final class CampaignRequest {
     Duration budget = ChronoUnit.FOREVER.getDuration();
 
     static CampaignRequest parse(String... words) {
-        return Arguments.parse(new CampaignRequest(), words, "unknown option or missing value");
+        var request =
+                Arguments.parse(new CampaignRequest(), words, "unknown option or missing value");
+        if (request.core) {
+            request.brief = true;
+            request.names.addAll(CoreCampaigns.NAMES);
+        }
+        return request;
     }
 
     @Option(names = "--budget")

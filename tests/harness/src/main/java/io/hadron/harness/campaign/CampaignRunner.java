@@ -115,7 +115,8 @@ final class CampaignRunner {
                 earlier != null && earlier.verdict() == Verdict.BAD
                         ? new Campaign.Setup(root, folder, brief && earlier.brief(), earlier.seed())
                         : new Campaign.Setup(root, folder, brief, new Random().nextInt(MAX_SEED));
-        out.println(campaign.name() + " runs; its output is in " + root.relativize(setup.log()));
+        out.println(
+                campaign.title(setup) + " runs; its output is in " + root.relativize(setup.log()));
         Instant began = clock.instant();
         var found = CampaignProcess.run(campaign, setup, setup.brief() ? BRIEF_LIMIT : FULL_LIMIT);
         Instant ended = clock.instant();

@@ -36,6 +36,11 @@ record ScenarioCampaign(String id, Campaign.Group group) implements Campaign {
     }
 
     @Override
+    public String title(Setup setup) {
+        return name() + " (seed " + setup.seed() + ")";
+    }
+
+    @Override
     public ProcessBuilder process(Setup setup) {
         ProcessBuilder process =
                 setup.launcher(

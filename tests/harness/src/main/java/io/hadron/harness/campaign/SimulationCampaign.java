@@ -45,6 +45,16 @@ record SimulationCampaign(String mode, String flags, int briefSeeds, int fullSee
     }
 
     @Override
+    public String title(Setup setup) {
+        return name()
+                + " (seeds "
+                + setup.seed()
+                + " to "
+                + (setup.seed() + seeds(setup) - 1)
+                + ")";
+    }
+
+    @Override
     public ProcessBuilder process(Setup setup) {
         return setup.launcher("simulate --all " + options(setup));
     }

@@ -44,9 +44,13 @@ public record ReleasedBuild(String commit, int level, String refusal) {
     public static final ReleasedBuild LEVEL_17 =
             new ReleasedBuild("b5e0684f4", 17, "this build knows levels up to 17");
 
-    /** The latest released version: 1.1.0. */
-    public static final ReleasedBuild LATEST =
+    /** Version 1.1.0, the last one without loops. */
+    public static final ReleasedBuild LEVEL_18 =
             new ReleasedBuild("bf118254", 18, "this build knows levels up to 18");
+
+    /** The latest released version: 1.2.0. {@code .ci/run} names this commit too. */
+    public static final ReleasedBuild LATEST =
+            new ReleasedBuild("23713fc0f", 19, "this build knows levels up to 19");
 
     /** A version whose workflows have neither unknown outcomes nor origins. */
     public static final ReleasedBuild EARLY_LEVEL_12 =

@@ -96,6 +96,7 @@ public final class Lengths {
                     round("F121", 25, 0),
                     round("F122", 30, 0),
                     round("F123", 30, 0),
+                    round("F124", 60, 0),
                     round("F111", 45, 6),
                     round("F112", 105, 15),
                     round("F113", 75, 15),

@@ -44,6 +44,10 @@ public final class Stage implements AutoCloseable {
     static final Duration SHOWS_WITHIN = Duration.ofMillis(2_500);
 
     private static final Duration TRAFFIC_WITHIN = Duration.ofSeconds(60);
+
+    /** Each request for the cluster's status makes work for all nodes. */
+    private static final Duration STATUS_PAUSE = Duration.ofMillis(100);
+
     private static final int MAX_VIOLATIONS = 10;
 
     /** A step of a scenario, which may throw. */
@@ -231,7 +235,7 @@ public final class Stage implements AutoCloseable {
      * cluster.
      */
     public void awaitWhole() throws InterruptedException {
-        if (!await(TRAFFIC_WITHIN, view()::isWhole)) {
+        if (!await(TRAFFIC_WITHIN, STATUS_PAUSE, view()::isWhole)) {
             trial.problem("V1: the cluster does not recover completely: " + view().troubles());
         }
     }
@@ -386,12 +390,17 @@ public final class Stage implements AutoCloseable {
     /** Waits for a condition. Returns false if it is not met in time. */
     public static boolean await(Duration limit, BooleanSupplier condition)
             throws InterruptedException {
+        return await(limit, Duration.ofMillis(5), condition);
+    }
+
+    private static boolean await(Duration limit, Duration pause, BooleanSupplier condition)
+            throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
                 return false;
             }
-            Thread.sleep(5);
+            Thread.sleep(pause);
         }
         return true;
     }

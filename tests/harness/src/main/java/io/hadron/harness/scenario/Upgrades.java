@@ -108,6 +108,13 @@ final class Upgrades {
                         "rolling upgrade from version 1.1, downgrade, and upgrade again",
                         "P1 C1 C2 C7",
                         1,
+                        trial -> play(trial, ReleasedBuild.LEVEL_18, 3),
+                        Need.HISTORY),
+                Scenario.of(
+                        "F124",
+                        "rolling upgrade from version 1.2, downgrade, and upgrade again",
+                        "P1 C1 C2 C7",
+                        1,
                         trial -> play(trial, ReleasedBuild.LATEST, 3),
                         Need.HISTORY));
     }

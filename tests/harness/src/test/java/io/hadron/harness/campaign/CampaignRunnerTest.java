@@ -97,6 +97,14 @@ class CampaignRunnerTest {
     }
 
     @Test
+    void eachRunHasNewSeeds() throws Exception {
+        run("v1");
+        var first = stored().values().stream().map(RecordedRun::seed).toList();
+        run("v1", "--again");
+        assertThat(stored().values()).map(RecordedRun::seed).isNotEqualTo(first);
+    }
+
+    @Test
     void aBadVerdictStaysUntilNewCodePassesTheSameRun() throws Exception {
         verdicts.put("a", Verdict.BAD);
         assertThat(run("v1")).isEqualTo(CampaignRunner.FAILED);

@@ -24,8 +24,27 @@ class CampaignsTest {
                 .map(Campaign::name)
                 .doesNotHaveDuplicates()
                 .contains("F45", "F108", "containers-F01", "AllClientsTest", "JoinTest")
-                .contains("WorkerKillsOnThreeNodesTest", "simulate-pipelines", "soak")
+                .contains("WorkerKillsOnOneNodeTest", "simulate-pipelines", "soak")
                 .doesNotContain("F02", "WorkerKills", "CampaignsTest");
+    }
+
+    @Test
+    void theCoreIsBriefAndHasEverySimulation() throws IOException {
+        var core = CampaignRequest.parse("--core");
+        assertThat(core.brief).isTrue();
+        assertThat(core.choose(CampaignMain.all(ROOT)))
+                .containsAll(SimulationCampaign.all())
+                .map(Campaign::name)
+                .contains("F01", "F124")
+                .doesNotContain("soak", "AllClientsTest");
+    }
+
+    @Test
+    void aSimulationNamesTheSeedsThatItPlays() {
+        var simulation = new SimulationCampaign("plain", "", 300, 20_000);
+        var setup = new Campaign.Setup(ROOT, folder, true, 5_000);
+        assertThat(simulation.title(setup)).isEqualTo("simulate-plain (seeds 5000 to 5299)");
+        assertThat(simulation.process(setup).command()).endsWith("300", "--from", "5000");
     }
 
     @Test

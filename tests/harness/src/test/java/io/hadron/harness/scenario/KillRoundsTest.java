@@ -4,17 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills a single node at random moments under load, many times. Then checks everything that clients
- * saw against the stored records.
+ * Kills a single node at random moments under load. Then checks everything that clients saw against
+ * the stored records. The campaign F01 has many more rounds.
  */
-@Tag("scaled")
 class KillRoundsTest {
-    private static final int ROUNDS = Integer.getInteger("hadron.kill.rounds", 4);
+    private static final int ROUNDS = 2;
 
     @TempDir private Path work;
 

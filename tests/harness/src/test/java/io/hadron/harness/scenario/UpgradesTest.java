@@ -10,27 +10,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes, data and clients of the first released version work with the current one. */
+/** Nodes, data and clients of the latest release work with the current version. */
 @Tag("slow")
 @Tag("alone")
 class UpgradesTest {
     @TempDir private Path work;
 
     @Test
-    void oneNodeIsUpgradedAndGoesBack() throws Exception {
-        nothingIsLostAndNoClientFails("F91");
-    }
-
-    @Test
     void threeNodesAreReplacedOneByOneUnderLoad() throws Exception {
-        nothingIsLostAndNoClientFails("F90");
-    }
-
-    private void nothingIsLostAndNoClientFails(String id) throws Exception {
-        Scenario scenario = Catalog.of(id);
+        Scenario scenario = Catalog.of("F124");
         String obstacle = scenario.obstacle();
         assumeTrue(obstacle == null, String.valueOf(obstacle));
-        assertThat(ReleasedBuild.FIRST.classPath()).as("the released version").isNotEmpty();
+        assertThat(ReleasedBuild.LATEST.classPath()).as("the released version").isNotEmpty();
         var options = new TrialOptions(1, 3, true, System.nanoTime() & 0xFFFFFF, "", Map.of());
         Result result = new Player(work, System.out).play(scenario, options);
         assertThat(result.problems()).as("seed %d", result.played().seed()).isEmpty();
