@@ -122,8 +122,8 @@
 
     <!-- Only the modules that become a file of the release get a bill of materials. -->
     <cyclonedx.skip>true</cyclonedx.skip>
-    <!-- These checks judge style, or report every early return of List.of(). -->
-    <errorprone.off>-Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:IfChainToSwitch:OFF -Xep:RefactorSwitch:OFF -Xep:MixedMutabilityReturnType:OFF</errorprone.off>
+    <!-- The compiler splits these options at spaces, so the path is relative. -->
+    <errorprone.off>@.mvn/errorprone.args</errorprone.off>
     <!-- A module may add Error Prone options of its own here, for instance -Xep:FutureReturnValueIgnored:OFF. -->
     <errorprone.module></errorprone.module>
     <!-- -processing and -classfile: annotations nobody processes, and annotations missing from dependencies.
@@ -142,9 +142,11 @@
     <test.forks>1</test.forks>
     <!-- The quick lane has fewer seeds and rounds. Its tests spend much of their time on loading classes. -->
     <test.jvm.verifier>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.verifier>
-    <test.jvm.quick>-Dhadron.quick=true -Dhadron.replication.seeds=500 -Dhadron.consumer.seeds=200 -Dhadron.pipeline.seeds=10 -Dhadron.damage.seeds=1 -Dhadron.fuzz.rounds=10 -Dhadron.kill.rounds=1 -Dhadron.class.archive=false ${test.jvm.verifier} -XX:MetaspaceSize=256m -XX:SweeperThreshold=75 -XX:TieredStopAtLevel=1</test.jvm.quick>
+    <test.jvm.quick>-Dhadron.quick=true -Dhadron.replication.seeds=500 -Dhadron.consumer.seeds=200 -Dhadron.pipeline.seeds=10 -Dhadron.damage.seeds=1 -Dhadron.fuzz.rounds=10 -Dhadron.kill.rounds=1 ${test.jvm.verifier} -XX:TieredStopAtLevel=1</test.jvm.quick>
     <test.jvm.lane></test.jvm.lane>
-    <test.jvm.common>${test.jvm.heap} -XX:TieredStopAtLevel=${test.jvm.tier} ${test.jvm.inlining} ${test.jvm.lane} -ea "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml" -XX:+HeapDumpOnOutOfMemoryError "-XX:HeapDumpPath=${project.build.directory}" "-XX:ErrorFile=${project.build.directory}/hs_err_pid%p.log"</test.jvm.common>
+    <!-- No full collections for loaded classes and compiled code, and a short warm-up for nodes that share their code. -->
+    <test.jvm.frugal>-XX:MetaspaceSize=256m -XX:SweeperThreshold=75 -Dhadron.dev.drill-commands=5</test.jvm.frugal>
+    <test.jvm.common>${test.jvm.heap} ${test.jvm.frugal} -XX:TieredStopAtLevel=${test.jvm.tier} ${test.jvm.inlining} ${test.jvm.lane} -ea "-Dlogback.configurationFile=${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml" -XX:+HeapDumpOnOutOfMemoryError "-XX:HeapDumpPath=${project.build.directory}" "-XX:ErrorFile=${project.build.directory}/hs_err_pid%p.log"</test.jvm.common>
     <test.argLine>${test.jvm.flags} ${test.jvm.common}</test.argLine>
     <!-- Set by the modules whose tests also run on Java 17. -->
     <test.argLine.java17></test.argLine.java17>
@@ -871,8 +873,10 @@
                 <configuration>
                   <target>
                     <property name="test.class.path" refid="maven.test.classpath"/>
+                    <delete file="${project.build.directory}/queue/archive.args"/>
                     <echo file="${project.build.directory}/queue/class-path" message="${test.class.path}"/>
                     <echo file="${project.build.directory}/queue/jvm.args">${test.argLine}</echo>
+                    <echo file="${project.build.directory}/queue/frugal.args">${test.jvm.frugal}</echo>
                     <echo file="${project.build.directory}/queue/quick.args">${test.jvm.quick}</echo>
                     <echo file="${project.build.directory}/queue/java17.args">${test.argLine.java17}</echo>
                     <echo file="${maven.multiModuleProjectDirectory}/target/queue-modules" append="true"

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Loads the functions of ./hadron that find a JDK and call Maven.
+# Loads the functions of ./hadron that find a JDK, call Maven and prepare the tests.
 
 ROOT=$(pwd -P)
 PARTS=$ROOT/packaging
@@ -11,3 +11,4 @@ CACHES=$DIST/aot
 . "$PARTS/launcher/caches.sh"
 . "$PARTS/clone/jdk.sh"
 . "$PARTS/clone/build.sh"
+. "$PARTS/clone/test.sh"

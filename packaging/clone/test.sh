@@ -44,6 +44,8 @@ show_last_output() {
 
 run_linters() {
     say "formatting and checking the modules that changed (all of them take several minutes) ..."
+    # Error Prone finds its options from here.
+    cd "$ROOT" || return
     # From the compiler's own path, Error Prone would be loaded and warmed up twice for each module.
     linter_jars=$ROOT/target/linters.path
     maven -q -N -Plinters dependency:build-classpath -DincludeScope=runtime "-Dmdep.outputFile=$linter_jars" < /dev/null || return
@@ -69,6 +71,13 @@ build_tests() {
         { grep -q 'tests/runner$' "$ROOT/target/queue-modules" 2> /dev/null || compile tests/runner; } && return 0
     awk '/^\[ERROR\]|COMPILATION WARNING/ { failed = 1 } failed && !/^\[INFO\]/' "$TARGET/build.log" >&2
     die "the build failed; the whole log is in $TARGET/build.log"
+}
+
+# A few modules start too few processes to repay the archives.
+archive_classes() {
+    grep -q 'tests/system$' "$ROOT/target/queue-modules" || return 0
+    "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$(cat "$ROOT/tests/fixtures/target/queue/class-path")" \
+        io.hadron.fixtures.archive.ClassArchives "$ROOT" < /dev/null
 }
 
 run_queue() {
@@ -126,7 +135,7 @@ run_tests() {
     if [ -n "$named" ]; then
         run_named_tests -P'!quick' "$@"
     else
-        if [ -n "$building" ]; then build_tests "$@"
+        if [ -n "$building" ]; then build_tests "$@"; archive_classes || die "the class archives could not be made"
         elif [ ! -f "$ROOT/target/queue-modules" ]; then die "no tests are built yet; run again without --no-build"; fi
         [ -n "$testing" ] || exit 0
         run_queue "$@"

@@ -61,6 +61,10 @@ final class TestFork implements AutoCloseable {
         if (options.quick()) {
             command.add("@" + suite.folder().resolve("quick.args"));
         }
+        Path archive = suite.folder().resolve("archive.args");
+        if (!suite.java17() && Files.exists(archive)) {
+            command.add("@" + archive);
+        }
         options.properties().forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.add("-cp");
         command.add(
