@@ -55,7 +55,7 @@ install_system_programs() {
     compgen -G '/usr/lib/postgresql/*/bin/initdb' > /dev/null || missing+=(postgresql)
     [ -x /usr/sbin/pgbouncer ] || missing+=(pgbouncer)
     { command -v gcc > /dev/null && [ -f /usr/include/dlfcn.h ]; } || missing+=(gcc libc6-dev)
-    command -v chromium > /dev/null || missing+=(chromium)
+    command -v chromium-headless-shell > /dev/null || missing+=(chromium-headless-shell)
     python3 -m pip --version > /dev/null 2>&1 || missing+=(python3 python3-pip)
     /usr/bin/python3 -c 'import confluent_kafka' 2> /dev/null || missing+=(python3-confluent-kafka)
     /usr/bin/python3 -c 'import kafka' 2> /dev/null || missing+=(python3-kafka)

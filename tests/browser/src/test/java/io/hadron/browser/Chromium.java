@@ -35,8 +35,9 @@ final class Chromium {
     /** Returns the browser, or skips the test on a machine that lacks it. */
     static synchronized Browser shared() {
         if (browser == null) {
-            Path chromium = program("chromium", "HADRON_TEST_CHROMIUM");
-            Path node = program("node", "PLAYWRIGHT_NODEJS_PATH");
+            // The shell has the same engine, and builds no window for each page.
+            Path chromium = program("HADRON_TEST_CHROMIUM", "chromium-headless-shell", "chromium");
+            Path node = program("PLAYWRIGHT_NODEJS_PATH", "node");
             Map<String, String> environment =
                     Map.of(
                             "PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD",
@@ -57,16 +58,18 @@ final class Chromium {
         return browser;
     }
 
-    private static Path program(String name, String variable) {
+    private static Path program(String variable, String... names) {
         String named = System.getenv(variable);
         if (named != null) {
             return Path.of(named);
         }
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> Path.of(folder, name))
+        List<String> folders =
+                List.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator));
+        String missing = String.join(" or ", names) + " is not on the PATH";
+        return Stream.of(names)
+                .flatMap(name -> folders.stream().map(folder -> Path.of(folder, name)))
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseGet(
-                        () -> abort(name + " is not on the PATH; install it, or set " + variable));
+                .orElseGet(() -> abort(missing + "; install it, or set " + variable));
     }
 }
