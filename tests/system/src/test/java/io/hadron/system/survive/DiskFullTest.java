@@ -54,7 +54,6 @@ class DiskFullTest {
     }
 
     @Test
-    @Tag("campaign")
     void producersAreRefusedInTimeAndResumeByThemselves() throws Exception {
         try (RealNode node = node().start()) {
             try (HadronClient client = HadronClient.connect(node.url())) {

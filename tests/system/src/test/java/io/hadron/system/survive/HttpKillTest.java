@@ -76,10 +76,12 @@ class HttpKillTest {
                 publisher.flush();
             }
             reached("published");
-            RealCluster.await(
-                    client,
-                    "the victim leads",
-                    status -> RealCluster.find(status, VICTIM).leaders() > 0);
+            await("the victim leads a partition")
+                    .atMost(PATIENCE)
+                    .until(() ->
+                            IntStream.range(0, 3)
+                                    .anyMatch(index ->
+                                            RealCluster.leader(client, "orders", index) == VICTIM));
             JsonNode orphan = post(VICTIM, RECEIVE + "&wait=60s", "");
             List<CompletableFuture<Void>> workers =
                     IntStream.range(0, WORKERS)
