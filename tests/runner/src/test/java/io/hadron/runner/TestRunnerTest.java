@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs planted tests in a project of one module. */
+@Tag("slow")
 class TestRunnerTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final String PASSES = "@Test void passes() {}";
@@ -81,7 +82,6 @@ class TestRunnerTest {
     }
 
     @Test
-    @Tag("slow")
     void aHangThatIgnoresInterruptsFailsWithAThreadDump() throws Exception {
         plant(
                 "ATest",

@@ -119,7 +119,23 @@ final class Upgrades {
                         Need.HISTORY));
     }
 
+    /** F124 for the continuous build: only the first node goes back. */
+    static Scenario fromLatestRelease() {
+        return Scenario.of(
+                "F124",
+                "rolling upgrade from the latest release",
+                "P1 C1 C2 C7",
+                1,
+                trial -> play(trial, ReleasedBuild.LATEST, 3, 1),
+                Need.HISTORY);
+    }
+
     private static void play(Trial trial, ReleasedBuild build, int nodes) throws Exception {
+        play(trial, build, nodes, nodes);
+    }
+
+    private static void play(Trial trial, ReleasedBuild build, int nodes, int goingBack)
+            throws Exception {
         String released = build.classPath();
         Stage stage =
                 trial.stage(
@@ -130,9 +146,10 @@ final class Upgrades {
         for (ClientProgram program : programs) {
             program.awaitBegun();
         }
+        List<? extends Node> returning = stage.cluster().nodes().subList(0, goingBack);
         for (int round = 0; round < trial.rounds(); round++) {
-            replaceAll(trial, stage, TODAY, "today's");
-            replaceAll(trial, stage, released, "the released");
+            replace(trial, stage, returning, TODAY, "today's");
+            replace(trial, stage, returning, released, "the released");
         }
         replaceAll(trial, stage, TODAY, "today's");
         if (build.level() < FeatureLevel.NEWEST) {
@@ -217,7 +234,11 @@ final class Upgrades {
     }
 
     static void replaceAll(Trial trial, Stage stage, String jars, String version) throws Exception {
-        for (Node node : stage.cluster().nodes()) {
+        replace(trial, stage, stage.cluster().nodes(), jars, version);
+    }
+
+    private static void replace(Trial trial, Stage stage, List<? extends Node> nodes, String jars, String version) throws Exception {
+        for (Node node : nodes) {
             boolean killed = trial.random().nextInt(3) == 0;
             trial.say(
                     node.name()

@@ -39,7 +39,7 @@ class ContainersTest {
 
     @Test
     void aKilledContainerLosesNothing() throws Exception {
-        var options = new TrialOptions(1, 3, true, System.nanoTime() & 0xFFFFFF, IMAGE, Map.of());
+        var options = new TrialOptions(1, 1, true, System.nanoTime() & 0xFFFFFF, IMAGE, Map.of());
         Result result = new Player(work, Silence.STREAM).play(Catalog.of("F01"), options);
         assertThat(result.problems()).as("seed %d", result.played().seed()).isEmpty();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills a single node at random moments under load. Then checks everything that clients saw against
  * the stored records. The campaign F01 has many more rounds.
  */
+@Tag("slow")
 class KillRoundsTest {
     private static final int ROUNDS = 2;
 

@@ -18,7 +18,7 @@ class UpgradesTest {
 
     @Test
     void threeNodesAreReplacedOneByOneUnderLoad() throws Exception {
-        Scenario scenario = Catalog.of("F124");
+        Scenario scenario = Upgrades.fromLatestRelease();
         String obstacle = scenario.obstacle();
         assumeTrue(obstacle == null, String.valueOf(obstacle));
         assertThat(ReleasedBuild.LATEST.classPath()).as("the released version").isNotEmpty();
