@@ -937,9 +937,13 @@
       <!-- The formatter, Error Prone and NullAway. They take several times as long as the compiler, so
            other builds go without them. They run inside Maven, which needs a JDK 25 and .mvn/jvm.config for them. -->
       <id>lint</id>
-      <build>
+      <properties>
         <!-- In the usual folder, classes of another build would count as checked. -->
-        <directory>${project.basedir}/target/lint</directory>
+        <lint.folder>target/lint</lint.folder>
+        <lint.format>apply</lint.format>
+      </properties>
+      <build>
+        <directory>${project.basedir}/${lint.folder}</directory>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -970,7 +974,7 @@
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/lint/generated-.* -XepOpt:NullAway:AnnotatedPackages=io.hadron -XepOpt:NullAway:UnannotatedSubPackages=io\.hadron\.proto\.wire -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -Xep:NullAway:ERROR ${errorprone.off} ${errorprone.module}</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/${lint.folder}/generated-.* -XepOpt:NullAway:AnnotatedPackages=io.hadron -XepOpt:NullAway:UnannotatedSubPackages=io\.hadron\.proto\.wire -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -Xep:NullAway:ERROR ${errorprone.off} ${errorprone.module}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -979,7 +983,7 @@
                 <configuration>
                   <compilerArgs combine.children="append">
                     <!-- Tests pass null on purpose and set fields up in life-cycle methods. -->
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/lint/generated-.* -XepOpt:NullAway:AnnotatedPackages=io.hadron -Xep:NullAway:OFF ${errorprone.off} ${errorprone.module}</arg>
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/${lint.folder}/generated-.* -XepOpt:NullAway:AnnotatedPackages=io.hadron -Xep:NullAway:OFF ${errorprone.off} ${errorprone.module}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -1005,7 +1009,7 @@
               <execution>
                 <phase>process-sources</phase>
                 <goals>
-                  <goal>apply</goal>
+                  <goal>${lint.format}</goal>
                 </goals>
               </execution>
             </executions>

@@ -9,9 +9,11 @@ need_maven() {
     exit 1
 }
 
+# HADRON_LINTER_FLAGS comes from use_linters.
 maven() {
     jvm_flags
-    MAVEN_OPTS="$jvm -Xms1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -Dstyle.color=never -f "$ROOT/pom.xml" "$@"
+    MAVEN_OPTS="$jvm -Xms1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" \
+        env ${HADRON_LINTER_FLAGS:+"_JAVA_OPTIONS=$HADRON_LINTER_FLAGS"} mvn -B -Dstyle.color=never -f "$ROOT/pom.xml" "$@"
 }
 
 # find_in_modules PATH EXPRESSION...: runs find on PATH of every module of the build, at any depth.

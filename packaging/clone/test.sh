@@ -42,8 +42,8 @@ show_last_output() {
         done
 }
 
-run_linters() {
-    say "formatting and checking the modules that changed (all of them take several minutes) ..."
+# Makes each later Maven of this shell and its children run the formatter, Error Prone and NullAway.
+use_linters() {
     # Error Prone finds its options from here.
     cd "$ROOT" || return
     # From the compiler's own path, Error Prone would be loaded and warmed up twice for each module.
@@ -53,10 +53,16 @@ run_linters() {
     class_path "$maven_home/boot"
     # The optimizing compiler repays its work only if it inlines little.
     MAVEN_OPTS="-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=80 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=1000 ${MAVEN_OPTS:-}"
-    # Only this variable overrides the class path that mvn sets. The JVM reads the quotes.
-    _JAVA_OPTIONS=$(printf "'-Djava.class.path=%s:%s' %s" "$(cat "$linter_jars")" "$CP" "${_JAVA_OPTIONS:-}")
-    export _JAVA_OPTIONS
-    { maven -q -T 2 -fae -Plint test-compile "$@" < /dev/null 2>&1; echo $? > "$ROOT/target/lint.status"; } |
+    # Only _JAVA_OPTIONS overrides the class path that mvn sets. The JVM reads the quotes.
+    HADRON_LINTER_FLAGS=$(printf "'-Djava.class.path=%s:%s' %s" "$(cat "$linter_jars")" "$CP" "${_JAVA_OPTIONS:-}")
+    MAVEN_ARGS="-Plint ${MAVEN_ARGS:-}"
+    export HADRON_LINTER_FLAGS MAVEN_OPTS MAVEN_ARGS
+}
+
+run_linters() {
+    say "formatting and checking the modules that changed (all of them take several minutes) ..."
+    use_linters || return
+    { maven -q -T 2 -fae test-compile "$@" < /dev/null 2>&1; echo $? > "$ROOT/target/lint.status"; } |
         grep -v '^Picked up _JAVA_OPTIONS'
     return "$(cat "$ROOT/target/lint.status")"
 }
@@ -135,9 +141,10 @@ run_tests() {
     if [ -n "$named" ]; then
         run_named_tests -P'!quick' "$@"
     else
-        if [ -n "$building" ]; then build_tests "$@"; archive_classes || die "the class archives could not be made"
+        if [ -n "$building" ]; then build_tests "$@"
         elif [ ! -f "$ROOT/target/queue-modules" ]; then die "no tests are built yet; run again without --no-build"; fi
         [ -n "$testing" ] || exit 0
+        archive_classes || die "the class archives could not be made"
         run_queue "$@"
     fi
     status=$?
