@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Orders lie in partition 0. Their events lie there too, or in another partition. */
+@Tag("slow")
 @Timeout(120)
 class WorkflowEventsTest {
     private static final String WAIT = "{name: a, await: {types: [ok], timeout: 1h}}";

@@ -191,6 +191,7 @@ class TurnsTest extends WithWorkers {
     }
 
     @Test
+    @Tag("slow")
     void recordsThatTheClusterRefusesParkWithTheCause() {
         tenant.apply("{kind: Stream, metadata: {name: out}, spec: {type: OutTable}}");
         connect("");
@@ -199,6 +200,7 @@ class TurnsTest extends WithWorkers {
     }
 
     @Test
+    @Tag("slow")
     void aTurnIsFullAtTenThousandRecordsAndCodeThatIgnoresThatIsParked() {
         connect("");
         worker(

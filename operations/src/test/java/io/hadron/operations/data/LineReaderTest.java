@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LineReaderTest {
@@ -55,6 +56,7 @@ class LineReaderTest {
 
     /** This took minutes when each read copied the whole line read so far. */
     @Test
+    @Tag("slow")
     void aLengthyLineIsReadInOneGo() throws IOException {
         byte[] bytes = new byte[100 << 20];
         try (LineReader reader = new LineReader(new ByteArrayInputStream(bytes), 101 << 20)) {

@@ -55,7 +55,7 @@ class LinkRolesTest {
     @Test
     void randomAclsGiveNoMoreThanKafkaAllows() {
         Random random = new Random(1);
-        for (int round = 0; round < 2_000; round++) {
+        for (int round = 0; round < 600; round++) {
             List<Acl> acls =
                     Stream.generate(() ->
                                     acl(

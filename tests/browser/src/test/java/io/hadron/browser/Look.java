@@ -26,7 +26,7 @@ final class Look {
         List<String> flaws = new ArrayList<>();
         for (int width : List.of(390, 800, 1440)) {
             page.setViewportSize(width, 900);
-            for (ColorScheme theme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
+            for (ColorScheme theme : themes(width)) {
                 page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(theme));
                 page.evaluate("() => new Promise(requestAnimationFrame)");
                 String name = view.replaceAll("\\W+", "_") + "-" + width + "-" + theme;
@@ -39,6 +39,14 @@ final class Look {
             }
         }
         return flaws;
+    }
+
+    /** The theme changes only colours, so each narrow width takes one, except for pictures. */
+    private static List<ColorScheme> themes(int width) {
+        if (width == 1440 || Boolean.getBoolean("hadron.screenshots")) {
+            return List.of(ColorScheme.DARK, ColorScheme.LIGHT);
+        }
+        return List.of(width == 390 ? ColorScheme.DARK : ColorScheme.LIGHT);
     }
 
     private static String audit() {

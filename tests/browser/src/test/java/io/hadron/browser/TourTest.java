@@ -98,7 +98,7 @@ class TourTest extends BrowserTest {
         assertThat(Look.flaws(page, "planted"))
                 .contains(
                         "planted-1440-LIGHT: contrast 3.30: Not found",
-                        "planted-800-DARK: too wide: main.scroller",
+                        "planted-800-LIGHT: too wide: main.scroller",
                         "planted-390-DARK: heading skips a level: Deep",
                         "planted-390-DARK: name without its text: Stop",
                         "planted-390-DARK: outside all landmarks: Go")

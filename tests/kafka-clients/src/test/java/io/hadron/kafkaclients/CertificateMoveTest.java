@@ -35,6 +35,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -210,12 +211,14 @@ CN=shop,DENY,TOPIC,news,ALL
         for (var client : clients.entrySet()) {
             Map<String, Callable<?>> actions = new TreeMap<>();
             var writer = with(client.getValue(), Map.of("enable.idempotence", "false"));
+            var reader = with(client.getValue(), Map.of("fetch.max.wait.ms", "10"));
             try (Admin admin = Admin.create(client.getValue());
+                    var consumer = new KafkaConsumer<String, String>(reader);
                     var producer = new KafkaProducer<String, String>(writer)) {
                 for (String topic : TOPICS) {
                     var record = new ProducerRecord<>(topic, "key", "value");
                     actions.put("writes " + topic, () -> producer.send(record).get());
-                    addActionsOnTopic(actions, admin, client.getValue(), topic);
+                    addActionsOnTopic(actions, admin, consumer, topic);
                 }
                 for (String id : IDS) {
                     actions.put(
@@ -252,12 +255,12 @@ CN=shop,DENY,TOPIC,news,ALL
     private static void addActionsOnTopic(
             Map<String, Callable<?>> actions,
             Admin admin,
-            Map<String, Object> client,
+            KafkaConsumer<String, String> consumer,
             String topic) {
         var longer =
                 new AlterConfigOp(
                         new ConfigEntry("retention.ms", "999999999"), AlterConfigOp.OpType.SET);
-        actions.put("reads " + topic, () -> read(client, topic));
+        actions.put("reads " + topic, () -> read(consumer, topic));
         actions.put(
                 "sees " + topic, () -> admin.describeTopics(List.of(topic)).allTopicNames().get());
         actions.put(
@@ -287,13 +290,18 @@ CN=shop,DENY,TOPIC,news,ALL
                                 .get());
     }
 
-    private static Object read(Map<String, Object> client, String topic) {
-        try (var consumer =
-                new KafkaConsumer<String, String>(
-                        with(client, Map.of("fetch.max.wait.ms", "10")))) {
-            consumer.assign(List.of(place(topic)));
-            consumer.seek(place(topic), 0);
-            return consumer.poll(Scene.PATIENCE).iterator().next();
+    private static Object read(KafkaConsumer<String, String> consumer, String topic) {
+        consumer.assign(List.of(place(topic)));
+        consumer.seek(place(topic), 0);
+        while (true) {
+            try {
+                return consumer.poll(Scene.PATIENCE).records(place(topic)).getFirst();
+            } catch (TopicAuthorizationException e) {
+                // A late refusal may concern the previous topic of this consumer.
+                if (e.unauthorizedTopics().contains(topic)) {
+                    throw e;
+                }
+            }
         }
     }
 

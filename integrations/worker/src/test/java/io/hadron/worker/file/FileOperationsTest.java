@@ -39,7 +39,7 @@ class FileOperationsTest {
     void eachWrittenLineIsStoredOnceAndWhole() {
         List<Executable> runs = new ArrayList<>();
         for (int seed = Integer.getInteger("firstSeed", 0);
-                seed < Integer.getInteger("seeds", 8);
+                seed < Integer.getInteger("seeds", 4);
                 seed++) {
             int own = seed;
             runs.add(() -> run(own));

@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +142,7 @@ class FileSourceTest {
     }
 
     @Test
+    @Tag("slow")
     void aLineOf160MegabytesIsFatalWithFileAndLine() throws Exception {
         file("1\n2\n3\n");
         try (RandomAccessFile sparse = new RandomAccessFile(in.resolve("a").toFile(), "rw")) {

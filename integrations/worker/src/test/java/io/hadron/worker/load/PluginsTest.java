@@ -41,6 +41,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -242,6 +243,7 @@ class PluginsTest {
     }
 
     @Test
+    @Tag("slow")
     void aProgramHandlesAStageOnceItsSecretExistsButNoLoop() throws Exception {
         pushes.push(
                 "code",
@@ -307,6 +309,7 @@ class PluginsTest {
     }
 
     @Test
+    @Tag("slow")
     void oldVersionsAreDroppedOnlyWhenNothingPinsThem() {
         pushes.push("code", Pushes.bytes("echo old"));
         String pinned = pushes.push("code", Pushes.bytes("echo pinned"));
@@ -369,6 +372,7 @@ class PluginsTest {
     }
 
     @Test
+    @Tag("slow")
     void aVersionIsUnloadedAfterItsLastUse() throws Exception {
         pushes.push("code", Pushes.jar("a", Samples.Stamp.class));
         try (Catalog catalog = catalog()) {
@@ -399,6 +403,7 @@ class PluginsTest {
     }
 
     @Test
+    @Tag("slow")
     void theExampleProgramDeliversEachNumberOnceOverTwoTurns() throws IOException {
         pushes.push("numbers", Files.readAllBytes(EXAMPLE.resolve("numbers")));
         tenant.apply(Files.readString(EXAMPLE.resolve("numbers.yaml")));
@@ -409,6 +414,7 @@ class PluginsTest {
     }
 
     @Test
+    @Tag("slow")
     void aProgramGetsTheNameOfAFileFromTheStoreOfAJar() throws Exception {
         pushes.push("shelf", Pushes.jar("v", Samples.Shelf.class));
         pushes.push(

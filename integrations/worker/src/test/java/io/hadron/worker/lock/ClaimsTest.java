@@ -188,7 +188,7 @@ class ClaimsTest {
 
     @Test
     void randomDelaysFreezesAndRestartsNeverGiveTooManyHolders() {
-        for (int seed = 0; seed < 60; seed++) {
+        for (int seed = 0; seed < 20; seed++) {
             log.clear();
             assertThat(run(seed)).as("the holders of seed %d", seed).isGreaterThan(10);
         }

@@ -183,6 +183,7 @@ class LocksTest {
     }
 
     @Test
+    @Tag("slow")
     void namesSizesAndTheNumberOfLocksAreBoundedForEachConnector() throws Exception {
         Context context = open(tenant, "a").context();
         for (String name : List.of("", "x".repeat(201), "a\nb", "\ud83d")) {
@@ -213,6 +214,7 @@ class LocksTest {
         "listener, throws",
         "listener, hangs"
     })
+    @Tag("slow")
     void aCallThatDoesNotReleaseItsLockLosesIt(String use, String end) throws Exception {
         CompletableFuture<HeldLock> taken = new CompletableFuture<>();
         Code code =

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 
 class SourceTasksTest extends WithSource {
     @Test
+    @Tag("slow")
     void smallFilesShareTurnsAndAnIdlePollStoresNoId() {
         source.files(2_500, 1);
         Worker first = start("parallel: 2");
@@ -259,6 +260,7 @@ class SourceTasksTest extends WithSource {
     }
 
     @Test
+    @Tag("slow")
     void aResetToATimeSkipsOlderFilesAndOutlivesAnApply() throws IOException {
         write("a", "old", "2001");
         write("b", "new", "2003");
@@ -349,6 +351,7 @@ class SourceTasksTest extends WithSource {
     }
 
     @Test
+    @Tag("slow")
     void aFileThatExceedsTheHeapSaysSoAndHoldsUpNoOther() {
         source.files(2, 1);
         source.onRead =

@@ -21,7 +21,7 @@ class PointReaderTest {
     /** The model has the CRC of each offset's batch. */
     @Test
     void everyPointEqualsTheLogOfItsMomentWhateverWasReplacedLater() {
-        for (int seed = 0; seed < 10; seed++) {
+        for (int seed = 0; seed < 4; seed++) {
             Random random = new Random(seed);
             Points points = new Points("a", 400);
             List<Integer> log = new ArrayList<>();

@@ -128,16 +128,30 @@ class FormatTwoTest {
     @Test
     @Tag("slow")
     void aKilledRestoreIsResumedOrGivenUp() throws Exception {
+        killAtEachStep(false);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
+    void aKilledRestoreIsBothResumedAndGivenUpAtEachStep() throws Exception {
+        killAtEachStep(true);
+    }
+
+    /** Unless both ways are asked for, the steps take turns to be resumed and given up. */
+    private void killAtEachStep(boolean bothWays) throws Exception {
         long mostGivenUp = 0;
         for (int uses = 0; isKilled(uses); uses++) {
             if (new ClusterObjects(admin, "").view(Draft.stream("shop/orders")).isMirror()) {
-                mostGivenUp =
-                        Math.max(
-                                mostGivenUp,
-                                admin.pipelines().describe("shop/fulfil").instances().open());
-                GivingUp.run(call, store, ALL);
-                assertThat(objects()).isEmpty();
-                assertThat(isKilled(uses)).isTrue();
+                long open = admin.pipelines().describe("shop/fulfil").instances().open();
+                if (bothWays || uses % 2 == 0 || open > mostGivenUp) {
+                    mostGivenUp = Math.max(mostGivenUp, open);
+                    GivingUp.run(call, store, ALL);
+                    assertThat(objects()).isEmpty();
+                }
+                if (bothWays) {
+                    assertThat(isKilled(uses)).isTrue();
+                }
             }
             if (!objects().isEmpty()) {
                 Restore.run(call, store, ALL);

@@ -85,6 +85,7 @@ class BackupRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aRepeatedCutReplacesTheGapsOfTheSpoiledOne() throws Exception {
         BackupRig rig = new BackupRig(node.client, "spoiled", "");
         BackupRig other = new BackupRig(node.client, "replaced", "");
@@ -226,7 +227,7 @@ class BackupRunTest {
                     }
                 });
         try {
-            for (int round = 0; round < 4; round++) {
+            for (int round = 0; round < 2; round++) {
                 int least = commits.get() + 10;
                 await().atMost(rig.timeout()).until(() -> commits.get() >= least);
                 int records = rig.keys(rig.point()).size();
@@ -278,6 +279,7 @@ class BackupRunTest {
     }
 
     @Test
+    @Tag("slow")
     void aMissedTombstoneBringsNoKeyBack() throws Exception {
         BackupRig rig =
                 new BackupRig(

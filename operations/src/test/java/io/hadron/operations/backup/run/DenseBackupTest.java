@@ -11,11 +11,13 @@ import io.hadron.testkit.LocalHadron;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A restored dense stream has the saved offsets and record ids, and goes on without a gap. */
+@Tag("slow")
 class DenseBackupTest {
     private static final LocalHadron HADRON = LocalHadron.start().patience(Duration.ofMinutes(1));
 

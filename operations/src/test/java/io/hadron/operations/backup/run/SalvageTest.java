@@ -25,11 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Damage in a backup costs only the damaged records, and the restore names them. */
+@Tag("slow")
 class SalvageTest {
     @AutoClose
     private static final LocalHadron HADRON = LocalHadron.start().patience(Duration.ofMinutes(1));
@@ -151,7 +153,18 @@ class SalvageTest {
 
     @Test
     void anyFlippedBitGivesOnlySavedBatchesAndNamesTheOthers() throws InterruptedException {
-        BackupRig rig = new BackupRig(CLIENT, "bits", "offsets: dense");
+        flipEvery(3);
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("campaign")
+    void aFlipInEachByteGivesOnlySavedBatches() throws InterruptedException {
+        flipEvery(1);
+    }
+
+    private static void flipEvery(int bytes) throws InterruptedException {
+        BackupRig rig = new BackupRig(CLIENT, "bits" + bytes, "offsets: dense");
         Stream.of("k0", "k1", "k2").forEach(key -> publish(rig, key));
         Manifest point = rig.point();
         List<SavedStream> streams = rig.contents(point).streams();
@@ -160,7 +173,7 @@ class SalvageTest {
         assertThat(saved).containsOnlyKeys(0L, 1L, 2L);
 
         byte[] pack = rig.store.bytes(point.packs().getFirst().file());
-        for (int at = 0; at < pack.length; at++) {
+        for (int at = 0; at < pack.length; at += bytes) {
             pack[at] ^= (byte) (1 << at % 8);
             LostRanges lost = new LostRanges();
             Map<Long, Integer> found = salvage(rig, point, streams, lost);
