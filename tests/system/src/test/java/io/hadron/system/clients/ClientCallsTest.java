@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The scenarios of publish, read and apply. The program {@code calls} of each client plays them.
  */
+@Tag("slow")
 class ClientCallsTest {
     @AutoClose
     private static final InProcessNode NODE = new InProcessNode("security.mode=required");
@@ -58,7 +59,6 @@ class ClientCallsTest {
     }
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> readsAStreamThatIsTooWideForACursor() {
         NODE.apply("Stream", "wide", "partitions: 300");
         try (Publisher publisher = NODE.client().publisher("wide")) {

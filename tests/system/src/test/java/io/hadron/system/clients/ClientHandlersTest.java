@@ -24,6 +24,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 /**
  * The scenarios of consumers and workers. The program {@code handlers} of each client plays them.
  */
+@Tag("slow")
 class ClientHandlersTest {
     @AutoClose
     private static final InProcessNode NODE = new InProcessNode("security.mode=required");
@@ -153,7 +154,6 @@ class ClientHandlersTest {
     }
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> busyHandlersKeepTheirLeasesAndTakeNoMore() {
         return all(scene -> {
             Relay relay = scene.relay();
@@ -175,7 +175,6 @@ class ClientHandlersTest {
     }
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> aBlockedEventLoopKeepsItsLeasesOrIsReported() {
         return all(scene -> {
             Relay relay = scene.relay();
@@ -194,7 +193,6 @@ class ClientHandlersTest {
     }
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> aHandlerIsToldOfASeek() {
         return all(scene -> {
             Program consumer = consumer(scene, "{\"lease\":3600}", "hold");
@@ -205,7 +203,6 @@ class ClientHandlersTest {
     }
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> aHandlerIsToldOfACancel() {
         return all(scene -> {
             Program worker = worker(scene, "{}", "hold");
@@ -221,7 +218,6 @@ class ClientHandlersTest {
     }
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> aHandlerIsToldWhenNoNodeRenewsItsLease() {
         return all(scene -> {
             Relay relay = scene.relay();
@@ -233,7 +229,6 @@ class ClientHandlersTest {
     }
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> aHandlerThatHangsLosesItsWork() {
         return all(scene ->
                 consumer(scene, "{\"lease\":0.5,\"renewFor\":0}", "hold")
@@ -256,7 +251,6 @@ class ClientHandlersTest {
     }
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> aResultPassesAFrozenNode() {
         return all(scene -> {
             Relay second = scene.relay();
@@ -291,7 +285,6 @@ class ClientHandlersTest {
     }
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> workThatIsOnItsWayAtSigtermIsDone() {
         return all(scene -> {
             var started = new CompletableFuture<Program>();
@@ -316,7 +309,6 @@ class ClientHandlersTest {
     }
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> workBeyondTheGraceIsGivenBack() {
         return all(scene -> {
             Program worker = worker(scene, "{\"grace\":0.1}", "hold");
@@ -329,7 +321,6 @@ class ClientHandlersTest {
     }
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> tokensRotateUnderRunningWork() {
         return all(scene -> {
             var access = NODE.client().admin().access();
@@ -355,7 +346,6 @@ class ClientHandlersTest {
     }
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> aHandlerThatOutlastsItsFirstLeaseIsReported() {
         return all(scene ->
                 consumer(scene, "{\"lease\":2}", "hold always")

@@ -10,11 +10,13 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** The programs {@code calls} start and steer instances, and send an application's own types. */
+@Tag("slow")
 class ClientInstancesTest {
     @AutoClose
     private static final InProcessNode NODE = new InProcessNode("security.mode=required");
