@@ -95,6 +95,7 @@ final class Terminal implements AutoCloseable {
             node =
                     NodeCommand.java(Jvm.frugalFlags(), Jvm.ownClasses())
                             .clearSettings()
+                            .set("HADRON_STORAGE_RESERVE", "1MiB")
                             .dev(folder.resolve("data"), port, httpPort)
                             .start("node");
             node.awaitReady(PATIENCE);

@@ -5,21 +5,20 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.CliRun;
-import io.hadron.cli.demo.DemoNode;
+import io.hadron.server.fixture.InProcessNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Has its own node, since the first use of the system streams changes it for good. */
 @Tag("e2e")
 @Tag("slow")
 class AuditTest {
     @Test
-    void theCommandsOfTheGuideShowTheTrail(@TempDir Path folder) throws Exception {
-        try (DemoNode node = DemoNode.start(folder.resolve("data"))) {
+    void theCommandsOfTheGuideShowTheTrail() throws Exception {
+        try (InProcessNode node = new InProcessNode()) {
             CliRun.Setup cli = CliRun.at(node.url());
             assertThat(cli.run("pub", "orders", "one", "--create").code()).isZero();
             assertThat(cli.run("cluster", "audit").json()).isEmpty();

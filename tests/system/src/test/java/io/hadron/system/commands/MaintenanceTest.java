@@ -4,17 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.hadron.cli.CliRun;
-import io.hadron.cli.demo.DemoNode;
-import java.nio.file.Path;
+import io.hadron.server.fixture.InProcessNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class MaintenanceTest {
     @Test
-    void maintenanceHasAnEndAndIsAudited(@TempDir Path folder) throws Exception {
-        try (DemoNode node = DemoNode.start(folder.resolve("data"))) {
+    void maintenanceHasAnEndAndIsAudited() {
+        try (InProcessNode node = new InProcessNode()) {
             assertThat(CliRun.at(node.url()).run("cluster", "maintenance").code()).isEqualTo(2);
             assertThat(CliRun.at(node.url()).run("cluster", "maintenance", "--for", "31d").err())
                     .contains("within 30 days");

@@ -41,7 +41,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(name = "{0}")
 @MethodSource("dialects")
 class OutboxTest extends OutboxCommandFixture {
-    private static final int KILLS = Integer.getInteger("hadron.outbox.kills", 3);
     private static final String WAITING = "published_at IS NULL AND error IS NULL";
 
     @TempDir private static Path nodeFolder;
@@ -151,8 +150,11 @@ class OutboxTest extends OutboxCommandFixture {
         String config = file("table: " + table + "\nstream: events\nbatch: 50");
         AtomicBoolean writing = new AtomicBoolean(true);
 
+        // The third kill hits the node, which is the same for all databases.
+        int kills = Integer.getInteger("hadron.outbox.kills", node == null ? 3 : 2);
         if (node == null) {
-            node = DemoNode.start(nodeFolder.resolve("node"));
+            var settings = Map.of("HADRON_STORAGE_RESERVE", "1MiB");
+            node = DemoNode.start(nodeFolder.resolve("node"), 1, settings);
         }
         CliRun.at(node.url())
                 .input("kind: Namespace\nmetadata: {name: " + namespace + "}")
@@ -165,7 +167,7 @@ class OutboxTest extends OutboxCommandFixture {
                 for (int i = 0; i < 2; i++) {
                     writers.execute(() -> write(writing));
                 }
-                for (int kill = 0; kill < KILLS; kill++) {
+                for (int kill = 0; kill < kills; kill++) {
                     if (kill % 3 == 0) {
                         stopConnector();
                         working = run(node.url(), config);

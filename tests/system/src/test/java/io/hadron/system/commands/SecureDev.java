@@ -20,6 +20,7 @@ record SecureDev(NodeProcess process, String url, String token, String ca)
         NodeProcess process =
                 NodeCommand.java(Jvm.frugalFlags(), Jvm.ownClasses())
                         .clearSettings()
+                        .set("HADRON_STORAGE_RESERVE", "1MiB")
                         .dev(data, 0, 0)
                         .arguments("--secure", "--nodes", Integer.toString(nodes))
                         .start("dev");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.cli.CliRun;
-import io.hadron.cli.demo.DemoNode;
 import io.hadron.client.Codec;
 import io.hadron.client.Event;
 import io.hadron.client.HadronClient;
@@ -31,7 +30,7 @@ import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
-import java.nio.file.Path;
+import io.hadron.server.fixture.InProcessNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -39,7 +38,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The client as a service uses it. This module has a real node, Jackson and Micrometer. */
 @Tag("e2e")
@@ -201,10 +199,10 @@ class ServiceClientTest {
 
     @Test
     @Tag("slow")
-    void aLazyServiceStartsWhileTheBrokerIsAway(@TempDir Path folder) throws Exception {
-        try (DemoNode node = DemoNode.start(folder.resolve("data"))) {
+    void aLazyServiceStartsWhileTheBrokerIsAway() throws Exception {
+        try (InProcessNode node = new InProcessNode()) {
             assertThat(CliRun.at(node.url()).run("stream", "create", "orders").code()).isZero();
-            node.kill();
+            node.stop();
             try (HadronClient hadron =
                     HadronClient.builder(node.url())
                             .lazy(true)

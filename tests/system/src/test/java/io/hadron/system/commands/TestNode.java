@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -34,7 +35,8 @@ final class TestNode {
             Path folder = Path.of("target", "e2e");
             Files.createDirectories(folder);
             Path data = Files.createTempDirectory(folder, "node").toAbsolutePath();
-            return new TestNode(DemoNode.start(data.resolve("data")));
+            var settings = Map.of("HADRON_STORAGE_RESERVE", "1MiB");
+            return new TestNode(DemoNode.start(data.resolve("data"), 1, settings));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -43,7 +44,8 @@ class ThreeNodesTest {
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
-        cluster = DemoNode.start(folder.resolve("cluster"), 3);
+        var settings = Map.of("HADRON_STORAGE_RESERVE", "1MiB");
+        cluster = DemoNode.start(folder.resolve("cluster"), 3, settings);
         String stream =
                 """
                 kind: Stream

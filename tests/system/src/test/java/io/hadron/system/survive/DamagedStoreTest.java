@@ -216,11 +216,11 @@ class DamagedStoreTest {
     void inUseByARunningNode() throws Exception {
         Path data = dir.resolve("running");
         copy(stopped, data);
-        try (RealNode running = new RealNode(data).start();
+        try (InProcessNode running = new InProcessNode(data);
                 RealNode second = new RealNode(data)) {
             assertThat(second.startExpectingExit()).isEqualTo(CANNOT_START);
             assertThat(second.log())
-                    .contains("is in use by process " + running.pid())
+                    .contains("is in use by process " + ProcessHandle.current().pid())
                     .contains("Stop that process first");
             try (HadronClient client = HadronClient.connect(running.url())) {
                 assertThat(Streams.everything(client, "kept")).hasSize(RECORDS);
