@@ -32,9 +32,11 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -252,6 +254,8 @@ class FairSharesTest {
         topicRequests();
         close();
         transactions();
+        close();
+        fillTickets(10_000);
     }
 
     @Test
@@ -316,7 +320,10 @@ class FairSharesTest {
     @DisplayName("credentials in use over HTTP")
     void httpClients() throws Exception {
         start();
-        fill(256, FULL, token -> follow(lab.contains(token) ? node.token("lab") : token, "s"));
+        // The tokens come first, so that the open connections see no change of rights.
+        Iterator<String> fresh =
+                Stream.generate(() -> node.token("lab")).limit(256).toList().iterator();
+        fill(256, FULL, token -> follow(lab.contains(token) ? fresh.next() : token, "s"));
     }
 
     @Test
@@ -330,17 +337,21 @@ class FairSharesTest {
     @Test
     @DisplayName("tickets")
     void tickets() throws Exception {
+        fillTickets(1_000);
+    }
+
+    private void fillTickets(int limit) throws Exception {
         start();
         node.apply("Group", "g", "stream: s, maxInFlight: 20000");
         node.http()
                 .with("Content-Type", "application/x-ndjson")
-                .post("/streams/default/s/records", "{\"value\": \"x\"}\n".repeat(11_000))
+                .post("/streams/default/s/records", "{\"value\": \"x\"}\n".repeat(limit + 2_000))
                 .ok();
         fill(
                 40,
                 FULL,
                 token -> {
-                    for (int wanted = 250; wanted > 0; ) {
+                    for (int wanted = limit / 40; wanted > 0; ) {
                         Reply reply =
                                 node.http(token)
                                         .post(

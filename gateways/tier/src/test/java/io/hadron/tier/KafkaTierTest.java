@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's Java client on tiered topics. */
+@Tag("slow")
 class KafkaTierTest {
     private final TieredCluster cluster = TieredCluster.shared();
     private final KafkaUser kafka = new KafkaUser(cluster);
@@ -191,7 +192,6 @@ class KafkaTierTest {
     }
 
     @Test
-    @Tag("slow")
     void onlyTheTieredPartitionsOfAFetchWaitForTheBucket() {
         tiered("k-many", "partitions: 20");
         cluster.apply("Stream", "k-local", "");

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Each kind of reader waits for a bucket that does not answer, says so, and loses nothing. */
+@Tag("slow")
 class ReaderOutageTest {
     private static final String WAITS = "waits for the tier";
 

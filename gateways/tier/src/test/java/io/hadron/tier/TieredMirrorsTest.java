@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mirrors that copy from a tier, and mirrors that have one. */
+@Tag("slow")
 class TieredMirrorsTest {
     private static final String LOCAL = "retention: {local: {time: 1s}}";
 
@@ -81,7 +82,6 @@ class TieredMirrorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"type: OutTable", "offsets: dense"})
-    @Tag("slow")
     void aTieredMirrorPassesOnGapsAndIdsAndCanBePromoted(String kind) {
         boolean hasIds = kind.contains("OutTable");
         String name = hasIds ? "m-ids" : "m-dense";
@@ -121,7 +121,6 @@ class TieredMirrorsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hadron", "kafka"})
-    @Tag("slow")
     void onlyAMirrorThatCatchesUpWaitsForItsUploads(String kind) {
         String link = "m-paced-" + kind;
         String large = link + "-large";

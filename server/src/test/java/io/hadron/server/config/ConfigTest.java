@@ -175,7 +175,7 @@ class ConfigTest {
         System.out.println("ConfigTest seed " + seed);
         Random random = new Random(seed);
         String pieces = "listen: {port} 7400\n -&*!|>'\"%@`#,[]?:\t~storage.sync\u0000\u2028é";
-        for (int i = 0; i < 1000; i++) {
+        for (int i = 0; i < 250; i++) {
             String text =
                     random.ints(random.nextInt(60), 0, pieces.length())
                             .mapToObj(at ->

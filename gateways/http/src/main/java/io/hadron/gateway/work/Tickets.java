@@ -35,7 +35,7 @@ final class Tickets {
     private final String node;
     private final SecureRandom random = new SecureRandom();
     private final Map<String, Ticket> open = new ConcurrentHashMap<>();
-    private final Shares places = new Shares(MAX_OPEN);
+    private final Shares places = Shares.large(MAX_OPEN);
 
     Tickets(String node) {
         this.node = node;

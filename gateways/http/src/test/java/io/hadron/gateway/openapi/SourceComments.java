@@ -60,6 +60,8 @@ final class SourceComments {
                         .findFirst()
                         .orElseThrow(() -> new IllegalStateException("no source of " + type));
         Map<String, String> comments = new HashMap<>();
+        // Otherwise each task searches all jars of the test for plug-ins.
+        List<String> options = List.of("-proc:none", "-classpath", file.getParent().toString());
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (var sources = compiler.getStandardFileManager(null, null, null)) {
             var task =
@@ -68,7 +70,7 @@ final class SourceComments {
                                     null,
                                     sources,
                                     null,
-                                    List.of("-proc:none"),
+                                    options,
                                     null,
                                     sources.getJavaFileObjects(file));
             Trees trees = Trees.instance(task);

@@ -68,10 +68,12 @@ class SettleAndReceiveTest {
 
         List<Long> costs = new ArrayList<>();
         List<Integer> waiting = new ArrayList<>();
+        long before = requests(shop);
         for (int i = 0; i < count; i++) {
-            long before = requests(shop);
             JsonNode answer = exchange(shop, "60s", PAID, task);
-            costs.add(requests(shop) - before);
+            long after = requests(shop);
+            costs.add(after - before);
+            before = after;
             waiting.add(answer.get("waiting").asInt());
             assertThat(answer.at("/results/0/result").asText()).isEqualTo("OK");
             task = answer.at("/tasks/0");

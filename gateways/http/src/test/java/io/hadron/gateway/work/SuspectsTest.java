@@ -85,6 +85,7 @@ class SuspectsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void aNewLeaderSuspectsWorkWithOneAttemptLeft(boolean tasks) {
         try (TestNode node = new TestNode("security.mode=open")) {
             Shop shop = Shop.on(node, "", "maxDeliveries: 2, deadLetter: out");

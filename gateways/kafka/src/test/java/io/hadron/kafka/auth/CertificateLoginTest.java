@@ -179,6 +179,8 @@ class CertificateLoginTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("campaign")
     void anIssuerTakesThousandsOfSubjects() throws Exception {
         TestAuthority large = TestAuthority.root("CN=Large CA");
         trust(

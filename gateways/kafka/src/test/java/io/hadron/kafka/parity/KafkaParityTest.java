@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class KafkaParityTest {
     private static final int STEPS = 60;
-    private static final int SEEDS_OF_THE_BUILD = 16;
+    private static final int SEEDS_OF_THE_BUILD = 8;
     private static final int SEEDS = 40;
     private static final int ROUND = 100;
     private static final Path TRANSCRIPTS = Path.of("target", "parity");

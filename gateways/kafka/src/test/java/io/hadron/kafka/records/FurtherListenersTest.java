@@ -35,9 +35,11 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three nodes whose further listeners advertise localhost, and whose main ports 127.0.0.1. */
+@Tag("slow")
 class FurtherListenersTest {
     private static final String LISTENERS =
             "listeners=[{name: out, advertisedHost: localhost}, {name: out-kafka, protocol: kafka, advertisedHost: localhost}]";

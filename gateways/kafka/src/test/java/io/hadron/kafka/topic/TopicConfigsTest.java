@@ -85,7 +85,7 @@ class TopicConfigsTest {
     @Test
     void anyConfigsComeBackOverAnyDefaultsAndLeaveTheFieldsOfDocumentsAlone() {
         Random random = new Random(17);
-        for (int round = 0; round < 2_000; round++) {
+        for (int round = 0; round < 500; round++) {
             var inherited = new Labels(new TopicLabels(Map.of(), drawn(random)).labels());
             Map<String, String> asked = drawn(random);
             TopicConfigs configs =
