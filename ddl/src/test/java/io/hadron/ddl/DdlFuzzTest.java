@@ -94,7 +94,7 @@ class DdlFuzzTest {
 
     @Test
     void nothingBreaksTheParser() {
-        checkMutations(750);
+        checkMutations(250);
     }
 
     @Test

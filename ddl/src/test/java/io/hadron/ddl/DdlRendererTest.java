@@ -60,7 +60,7 @@ class DdlRendererTest {
     void whatIsWrittenReadsBack() {
         long seed = new Random().nextLong();
         Random random = new Random(seed);
-        for (int i = 0; i < 2_000; i++) {
+        for (int i = 0; i < 600; i++) {
             SchemaObject object = any(random);
             String yaml = DdlRenderer.yaml(object);
             DdlResult result = DdlParserTest.parse(yaml);

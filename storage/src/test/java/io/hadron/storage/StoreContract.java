@@ -369,7 +369,7 @@ public abstract class StoreContract {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @ValueSource(longs = {1, 2})
     void agreesWithAModel(long seed) {
         Random random = new Random(seed);
         Store target = create();

@@ -8,6 +8,7 @@ import io.hadron.proto.wire.PipelineFigures;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,6 +92,7 @@ class StrayEventsTest {
     }
 
     @Test
+    @Tag("slow")
     void idsThatExceedTheirHeapStopRepeatsUntilTheirTimeIsOver() throws InterruptedException {
         try (var input = new ThreePartitions("history: 0, " + SPEC, 32 << 20)) {
             overfill(input);
@@ -110,6 +112,7 @@ class StrayEventsTest {
     }
 
     @Test
+    @Tag("slow")
     void idsDoNotGrowOnAFullDisk() throws InterruptedException {
         try (var input = new ThreePartitions("history: 0, " + SPEC, 32 << 20)) {
             overfill(input);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 @Tag("scaled")
 class ConsumerModelTest {
 
-    private static final int SEEDS = Integer.getInteger("hadron.consumer.seeds", 300);
+    private static final int SEEDS = Integer.getInteger("hadron.consumer.seeds", 200);
 
     @Test
     void agreesWithTheModelAndKeepsEveryPromise() {

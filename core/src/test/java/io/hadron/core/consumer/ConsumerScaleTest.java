@@ -139,6 +139,7 @@ class ConsumerScaleTest {
     }
 
     @Test
+    @Tag("campaign")
     void singleAcksAndBatchAcks() {
         System.out.printf(
                 "per record: %d ns in order, %d ns shuffled in calls of 64, %d ns in calls of one; by batch of 1000: %d ns%n",

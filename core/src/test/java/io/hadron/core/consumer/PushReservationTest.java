@@ -11,6 +11,7 @@ import io.hadron.core.model.Backoff;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PushReservationTest {
@@ -68,6 +69,7 @@ class PushReservationTest {
     }
 
     @Test
+    @Tag("slow")
     void theReservationGrowsWithTheRateAndShrinksWithIt() {
         assertThat(push(500).early()).isFalse();
         runAtFullSpeed();

@@ -103,6 +103,7 @@ class IdRowsTest {
     }
 
     @Test
+    @Tag("slow")
     void furtherIdsLeaveTheHeapAndLaterTheDisk() {
         RowRig rig = atLevel16(SMALL);
         fill(rig, 0, MANY);

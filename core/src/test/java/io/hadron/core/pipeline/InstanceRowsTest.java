@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +74,7 @@ class InstanceRowsTest {
     }
 
     @Test
+    @Tag("slow")
     void anOldSnapshotMovesToRowsInStepsOnceTheLevelHasRisen() {
         RowRig rig = new RowRig(new RowBudget(0, 10_000, 300_000), FLOW);
         rig.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
@@ -130,6 +132,7 @@ class InstanceRowsTest {
     }
 
     @Test
+    @Tag("slow")
     void theHeapKeepsRoomForAllRowsOfOneKey() {
         int others = 6 * MANY;
         RowRig rig = waiting(others + 1);
@@ -178,6 +181,7 @@ class InstanceRowsTest {
     }
 
     @Test
+    @Tag("slow")
     void anEventChangesOnlyABoundedNumberOfRows() {
         int count = 30_000;
         RowRig rig = new RowRig(new RowBudget(0, 1 << 20, 4 << 20), FLOW);

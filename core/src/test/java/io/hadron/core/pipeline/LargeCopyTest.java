@@ -9,6 +9,7 @@ import io.hadron.core.pipeline.view.InstanceFinder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Copies and searches of many rows take little heap, and few reads at a time. */
@@ -49,6 +50,7 @@ class LargeCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void allComeAndGoInPieces() {
         fill(COUNT);
         round();
@@ -77,6 +79,7 @@ class LargeCopyTest {
     }
 
     @Test
+    @Tag("slow")
     void anAbsentReaderCostsLittleHeapForEachChange() {
         fill(COUNT);
         StateExport export = source.machine.startExport(Rig.ID);

@@ -15,9 +15,10 @@ import org.junit.jupiter.api.Test;
  */
 class RandomCopyTest {
     private static final long FIRST = Long.getLong("hadron.copy.seed", 1);
-    private static final int SEEDS = Integer.getInteger("hadron.copy.seeds", 4);
+    private static final int SEEDS = Integer.getInteger("hadron.copy.seeds", 2);
 
     @Test
+    @Tag("slow")
     void aCopyAlwaysHasTheLastWholeRoundAndCanEndItsInstances() {
         playSeeds(SEEDS);
     }

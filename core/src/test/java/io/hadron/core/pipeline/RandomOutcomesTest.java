@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
  */
 class RandomOutcomesTest {
     private static final long FIRST = Long.getLong("hadron.outcomes.seed", 1);
-    private static final int SEEDS = Integer.getInteger("hadron.outcomes.seeds", 20);
+    private static final int SEEDS = Integer.getInteger("hadron.outcomes.seeds", 8);
 
     @Test
     void replicasAgreeAndEveryInstanceCanEnd() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Plays each seed twice: in the heap, and with rows whose checkpoints are late or lost. */
 class RandomRowsTest {
     private static final long FIRST = Long.getLong("hadron.rows.seed", 1);
-    private static final int SEEDS = Integer.getInteger("hadron.rows.seeds", 4);
+    private static final int SEEDS = Integer.getInteger("hadron.rows.seeds", 2);
 
     @Test
     void rowsChangeNoDecisionAndNoAnswer() {

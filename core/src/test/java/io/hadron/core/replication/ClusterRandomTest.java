@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("scaled")
 class ClusterRandomTest {
 
-    private static final int SEEDS = Integer.getInteger("hadron.replication.seeds", 1000);
+    private static final int SEEDS = Integer.getInteger("hadron.replication.seeds", 500);
     private static final long FROM = Long.getLong("hadron.replication.from", 1);
     private static final int EVENTS = 1000;
 

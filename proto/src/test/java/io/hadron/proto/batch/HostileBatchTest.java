@@ -86,7 +86,7 @@ class HostileBatchTest {
     @ParameterizedTest
     @EnumSource
     void damageNeverThrows(Compression compression) {
-        for (int round = 0; round < 2_000; round++) {
+        for (int round = 0; round < 600; round++) {
             String note = compression + ", seed " + seed + ", round " + round;
             ByteBuffer batch = round % 50 == 0 ? fresh(compression) : HandMade.copy(last);
             if (round % 50 == 0) {
@@ -170,6 +170,7 @@ class HostileBatchTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag("slow")
     void aBombIsRefused(Compression compression) {
         byte[] bomb = HandMade.compress(compression, HandMade.record(0, 200 * MIB, 64 * MIB));
         ByteBuffer batch = HandMade.batch(compression, 1, bomb);

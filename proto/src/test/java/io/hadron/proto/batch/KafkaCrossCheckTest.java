@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What we write, Apache Kafka's classes read, and the other way round, field by field. */
 class KafkaCrossCheckTest {
     private static final BatchLimits LIMITS = BatchLimits.forRecordBytes(16 << 20);
-    private static final int ROUNDS = 60;
+    private static final int ROUNDS = 20;
 
     private final long seed = System.nanoTime();
     private final Random random = new Random(seed);

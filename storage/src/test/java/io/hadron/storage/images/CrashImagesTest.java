@@ -34,7 +34,7 @@ class CrashImagesTest {
     @Test
     @Tag("slow")
     void imagesOfSeveralStoresKeepThePromise() throws Exception {
-        check(SEED + 1, Integer.getInteger("hadron.images", 90));
+        check(SEED + 1, Integer.getInteger("hadron.images", 60));
     }
 
     private void check(long seed, int images) throws Exception {

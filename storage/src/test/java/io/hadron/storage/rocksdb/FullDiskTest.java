@@ -28,6 +28,7 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +108,7 @@ class FullDiskTest {
     }
 
     @Test
+    @Tag("slow")
     void aFullDiskIsFatalAndLosesNothingThatWasAcknowledged() throws Exception {
         AtomicLong acked = new AtomicLong();
         try (RocksStore store =

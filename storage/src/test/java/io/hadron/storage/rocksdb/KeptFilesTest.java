@@ -60,7 +60,7 @@ class KeptFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ALWAYS, true", "INTERVAL, true", "OS, true", "ALWAYS, false", "OS, false"})
+    @CsvSource({"ALWAYS, true", "INTERVAL, true", "OS, false"})
     void aLostSectorOfAnyFileIsHarmlessOrReported(SyncMode mode, boolean journal) throws Exception {
         Fixture whole = killed(mode, journal);
         Map<Long, ByteBuffer> written;

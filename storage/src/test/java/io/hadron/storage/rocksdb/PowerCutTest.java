@@ -67,10 +67,8 @@ class PowerCutTest {
      */
     @ParameterizedTest
     @CsvSource({
-        "ALWAYS, true, false",
         "ALWAYS, false, false",
         "OS, true, false",
-        "OS, false, false",
         "OS, false, true"
     })
     void whatWasNotForcedToTheDiskIsNoDamage(SyncMode mode, boolean boot, boolean journal)

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,7 @@ class RecordTypeCheckTest {
 
     /** A new version of the engine may spin on further types, so this test tries them all. */
     @Test
+    @Tag("slow")
     void everyWrongTypeInTheMetadataLogIsATear() throws Exception {
         Path database = killedMetadata();
         Path log = LogTail.files(database).getLast();

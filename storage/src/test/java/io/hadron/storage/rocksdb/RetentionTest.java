@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.concurrent.Semaphore;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class RetentionTest {
     @TempDir Path dir;
 
     @Test
+    @Tag("slow")
     void diskUseStaysNearTheLimitAndReadingTheHeadStaysFlat() throws Exception {
         Fixture fixture = new Fixture(dir.resolve("data"));
         fixture.config =

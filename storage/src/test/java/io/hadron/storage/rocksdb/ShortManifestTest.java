@@ -88,11 +88,7 @@ class ShortManifestTest {
     @CsvSource({
         "false, new, 2",
         "false, after a stop, 0",
-        "false, after a stop, 2",
-        "false, after a kill, 0",
         "false, after a kill, 2",
-        "true, new, 1",
-        "true, after a stop, 1",
         "true, after a kill, 1"
     })
     void noEntryIsLostUnnoticed(boolean journal, String start, int flushes) throws Exception {

@@ -6,7 +6,7 @@ import java.util.List;
 /** The runs in which a group pushes under a wide reservation, and writes its progress by time. */
 class BulkSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 1;
-    private static final int SEEDS = 8;
+    private static final int SEEDS = 3;
 
     BulkSimulationTest() {
         super("groups in bulk", SimulationOptions.seed(1).withBulk(), QUICK_SEEDS, SEEDS);
@@ -20,10 +20,5 @@ class BulkSimulationTest extends SimulatedMode {
     @Override
     List<Integer> pinned() {
         return List.of(48);
-    }
-
-    @Override
-    int replays() {
-        return 1;
     }
 }

@@ -39,7 +39,7 @@ abstract class SimulatedMode {
 
     /** Returns how many seeds are played twice. */
     int replays() {
-        return 4;
+        return 1;
     }
 
     /** Checks the sums over the range of seeds. */

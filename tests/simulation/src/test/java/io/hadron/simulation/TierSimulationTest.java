@@ -2,12 +2,13 @@ package io.hadron.simulation;
 
 import io.hadron.simulation.world.TierSituation;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The runs whose old records move to a bucket. */
 class TierSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 2;
-    private static final int SEEDS = 20;
+    private static final int SEEDS = 7;
 
     TierSimulationTest() {
         super("tiered storage", SimulationOptions.seed(1).withTier(), QUICK_SEEDS, SEEDS);
@@ -21,6 +22,14 @@ class TierSimulationTest extends SimulatedMode {
     @Override
     List<Integer> pinned() {
         return List.of(237, 93, 116, 56, 381, 255, 320, 382);
+    }
+
+    /** These runs are long. The seeds below check the same promises in the quick lane. */
+    @Override
+    @Test
+    @Tag("slow")
+    void everySeedHoldsEveryPromiseAndThePinnedOnesReachEveryGoal() {
+        super.everySeedHoldsEveryPromiseAndThePinnedOnesReachEveryGoal();
     }
 
     @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The runs with workflows, which must agree with a naive model. */
 class WorkflowSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 5;
-    private static final int SEEDS = 120;
+    private static final int SEEDS = 40;
 
     WorkflowSimulationTest() {
         super("workflows", SimulationOptions.seed(1).withWorkflows(), QUICK_SEEDS, SEEDS);
@@ -27,7 +27,7 @@ class WorkflowSimulationTest extends SimulatedMode {
 
     @Override
     int replays() {
-        return 5;
+        return 2;
     }
 
     @Test

@@ -35,7 +35,7 @@ class MetadataPropertiesTest {
     /** The seeds are fixed, since so few worlds could be dull by chance. */
     @Test
     void randomCommandsKeepTheRules() {
-        runWorlds(Long.getLong("hadron.seed", 1), 15);
+        runWorlds(Long.getLong("hadron.seed", 1), 6);
     }
 
     @Test

@@ -79,7 +79,9 @@ class MetadataSharesTest {
                         ? 8L << 30
                         : limit.startsWith("documents") ? 16 << 20 : 64 << 20);
         addOthers();
-        fill(count -> more(limit, "lab", count));
+        // Large documents are dear to refuse, and only about a thousand fit.
+        int most = limit.startsWith("documents") ? 64 : Integer.MAX_VALUE;
+        fill(count -> more(limit, "lab", Math.min(count, most)));
         assertThat(takes(more(limit, "shop", 20))).isTrue();
         assertThat(takes(more(limit, "default", 1))).isTrue();
         assertThat(takes(more(limit, "lab", 1))).isFalse();

@@ -82,6 +82,7 @@ class PlanMemoryTest {
     }
 
     @Test
+    @Tag("slow")
     void indexesAgreeWithTheControlGroups() {
         for (int seed = 1; seed < 4; seed++) {
             new RandomCluster(

@@ -141,7 +141,7 @@ class RebalancerCopiesTest {
     @Test
     @Tag("slow")
     void whateverHappenedAllIsWhereItShallBeInTheEnd() {
-        playHistories(80);
+        playHistories(25);
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -114,6 +115,7 @@ class IdIndexTest {
     }
 
     @Test
+    @Tag("slow")
     void tenMillionIntegersWithOnePercentLateTakeLessThanFourMebibytes() {
         IdIndex index = IdIndex.create(Dedupe.IdKind.INTEGER, rows);
         Random random = new Random(1);
