@@ -142,7 +142,7 @@
     <test.forks>1</test.forks>
     <!-- The quick lane has fewer seeds and rounds. Its tests spend much of their time on loading classes. -->
     <test.jvm.verifier>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.verifier>
-    <test.jvm.quick>-Dhadron.quick=true -Dhadron.replication.seeds=500 -Dhadron.consumer.seeds=200 -Dhadron.pipeline.seeds=10 -Dhadron.damage.seeds=1 -Dhadron.fuzz.rounds=10 -Dhadron.kill.rounds=1 ${test.jvm.verifier} -XX:TieredStopAtLevel=1</test.jvm.quick>
+    <test.jvm.quick>-Dhadron.quick=true -Dhadron.replication.seeds=150 -Dhadron.consumer.seeds=60 -Dhadron.pipeline.seeds=10 -Dhadron.damage.seeds=1 -Dhadron.fuzz.rounds=10 -Dhadron.kill.rounds=1 ${test.jvm.verifier} -XX:TieredStopAtLevel=1</test.jvm.quick>
     <test.jvm.lane></test.jvm.lane>
     <!-- No full collections for loaded classes and compiled code, and a short warm-up for nodes that share their code. -->
     <test.jvm.frugal>-XX:MetaspaceSize=256m -XX:SweeperThreshold=75 -Dhadron.dev.drill-commands=5</test.jvm.frugal>

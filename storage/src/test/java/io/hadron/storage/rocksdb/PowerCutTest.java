@@ -66,11 +66,7 @@ class PowerCutTest {
      * @param boot whether the machine has another boot id after it: a disk can also be taken away
      */
     @ParameterizedTest
-    @CsvSource({
-        "ALWAYS, false, false",
-        "OS, true, false",
-        "OS, false, true"
-    })
+    @CsvSource({"ALWAYS, false, false", "OS, true, false", "OS, false, true"})
     void whatWasNotForcedToTheDiskIsNoDamage(SyncMode mode, boolean boot, boolean journal)
             throws Exception {
         Fixture fixture = new Fixture(disk.root().resolve("data"));

@@ -6,7 +6,7 @@ import java.util.List;
 /** The runs with key compaction. */
 class CompactionSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 1;
-    private static final int SEEDS = 3;
+    private static final int SEEDS = 8;
 
     CompactionSimulationTest() {
         super("compaction", SimulationOptions.seed(1).withCompaction(), QUICK_SEEDS, SEEDS);

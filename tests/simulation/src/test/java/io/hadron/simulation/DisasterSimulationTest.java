@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** The runs of a shop that is restored, promoted or recovered by force. */
 class DisasterSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 3;
-    private static final int SEEDS = 10;
+    private static final int SEEDS = 30;
 
     DisasterSimulationTest() {
         super("disasters", SimulationOptions.seed(1).withDisasters(), QUICK_SEEDS, SEEDS);

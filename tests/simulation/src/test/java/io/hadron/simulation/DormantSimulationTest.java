@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** The runs whose partitions become dormant. */
 class DormantSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 2;
-    private static final int SEEDS = 7;
+    private static final int SEEDS = 20;
 
     DormantSimulationTest() {
         super("dormant partitions", SimulationOptions.seed(1).withDormancy(), QUICK_SEEDS, SEEDS);

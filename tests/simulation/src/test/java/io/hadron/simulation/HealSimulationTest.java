@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** The runs of a cluster that heals itself. */
 class HealSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 1;
-    private static final int SEEDS = 4;
+    private static final int SEEDS = 10;
 
     HealSimulationTest() {
         super("healing", SimulationOptions.seed(1).withHealing(), QUICK_SEEDS, SEEDS);

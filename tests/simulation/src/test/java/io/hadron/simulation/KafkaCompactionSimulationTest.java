@@ -7,7 +7,7 @@ import java.util.List;
 /** The runs in which Kafka's transactions also write to a compacted stream. */
 class KafkaCompactionSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 1;
-    private static final int SEEDS = 2;
+    private static final int SEEDS = 5;
 
     KafkaCompactionSimulationTest() {
         super(

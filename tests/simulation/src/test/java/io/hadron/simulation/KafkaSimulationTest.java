@@ -6,7 +6,7 @@ import java.util.List;
 /** The runs with Kafka's transactions. */
 class KafkaSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 1;
-    private static final int SEEDS = 4;
+    private static final int SEEDS = 10;
 
     KafkaSimulationTest() {
         super("Kafka", SimulationOptions.seed(1).withKafka(), QUICK_SEEDS, SEEDS);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** The runs of a shop, whose ledger must balance. */
 class LedgerSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 4;
-    private static final int SEEDS = 20;
+    private static final int SEEDS = 60;
 
     LedgerSimulationTest() {
         super("ledger", SimulationOptions.seed(1).withLedger(), QUICK_SEEDS, SEEDS);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 class LoopSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 2;
-    private static final int SEEDS = 7;
+    private static final int SEEDS = 20;
 
     LoopSimulationTest() {
         super("loops", SimulationOptions.seed(1).withLoops(), QUICK_SEEDS, SEEDS);

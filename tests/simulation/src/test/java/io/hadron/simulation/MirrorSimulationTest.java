@@ -6,7 +6,7 @@ import java.util.List;
 /** The runs with mirrors and backups. */
 class MirrorSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 5;
-    private static final int SEEDS = 40;
+    private static final int SEEDS = 120;
 
     MirrorSimulationTest() {
         super("mirror", SimulationOptions.seed(1).withMirror(), QUICK_SEEDS, SEEDS);

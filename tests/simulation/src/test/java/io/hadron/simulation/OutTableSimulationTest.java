@@ -5,7 +5,7 @@ import java.util.List;
 /** The runs with an OutTable stream and a key-ordered group. */
 class OutTableSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 1;
-    private static final int SEEDS = 3;
+    private static final int SEEDS = 8;
 
     OutTableSimulationTest() {
         super("out-table", SimulationOptions.seed(1).withOutTable(), QUICK_SEEDS, SEEDS);

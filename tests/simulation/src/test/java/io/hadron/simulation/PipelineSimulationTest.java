@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 class PipelineSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 1;
-    private static final int SEEDS = 3;
+    private static final int SEEDS = 8;
 
     PipelineSimulationTest() {
         super("pipelines", SimulationOptions.seed(1).withPipelines(), QUICK_SEEDS, SEEDS);

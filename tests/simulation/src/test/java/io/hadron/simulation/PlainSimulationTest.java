@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The runs with producers, a reader and consumer groups. */
 class PlainSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 5;
-    private static final int SEEDS = 155;
+    private static final int SEEDS = 200;
 
     PlainSimulationTest() {
         super("plain", SimulationOptions.seed(1), QUICK_SEEDS, SEEDS);

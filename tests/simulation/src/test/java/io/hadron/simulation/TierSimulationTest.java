@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** The runs whose old records move to a bucket. */
 class TierSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 2;
-    private static final int SEEDS = 7;
+    private static final int SEEDS = 20;
 
     TierSimulationTest() {
         super("tiered storage", SimulationOptions.seed(1).withTier(), QUICK_SEEDS, SEEDS);

@@ -6,7 +6,7 @@ import java.util.List;
 /** The runs in which crashes tear or damage the last write. */
 class TornSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 2;
-    private static final int SEEDS = 8;
+    private static final int SEEDS = 25;
 
     TornSimulationTest() {
         super("torn writes", SimulationOptions.seed(1).withTornWrites(), QUICK_SEEDS, SEEDS);

@@ -6,7 +6,7 @@ import java.util.List;
 /** The runs with transactions. */
 class TransactionSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 1;
-    private static final int SEEDS = 5;
+    private static final int SEEDS = 15;
 
     TransactionSimulationTest() {
         super("transactions", SimulationOptions.seed(1).withTransactions(), QUICK_SEEDS, SEEDS);

@@ -6,7 +6,7 @@ import java.util.List;
 /** The runs with sets of two replicas: if one loses its data, the other has everything. */
 class TwoNodesSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 3;
-    private static final int SEEDS = 13;
+    private static final int SEEDS = 40;
 
     TwoNodesSimulationTest() {
         super("two nodes", SimulationOptions.seed(1).withNodes(2), QUICK_SEEDS, SEEDS);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The runs with workflows, which must agree with a naive model. */
 class WorkflowSimulationTest extends SimulatedMode {
     private static final int QUICK_SEEDS = 5;
-    private static final int SEEDS = 40;
+    private static final int SEEDS = 120;
 
     WorkflowSimulationTest() {
         super("workflows", SimulationOptions.seed(1).withWorkflows(), QUICK_SEEDS, SEEDS);

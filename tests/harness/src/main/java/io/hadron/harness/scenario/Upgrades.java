@@ -237,7 +237,9 @@ final class Upgrades {
         replace(trial, stage, stage.cluster().nodes(), jars, version);
     }
 
-    private static void replace(Trial trial, Stage stage, List<? extends Node> nodes, String jars, String version) throws Exception {
+    private static void replace(
+            Trial trial, Stage stage, List<? extends Node> nodes, String jars, String version)
+            throws Exception {
         for (Node node : nodes) {
             boolean killed = trial.random().nextInt(3) == 0;
             trial.say(

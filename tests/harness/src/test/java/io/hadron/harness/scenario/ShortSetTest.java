@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs two scenarios on real nodes in every build. The others are campaigns. Change the number of rounds and nodes with {@code -Dhadron.harness.rounds=N
- * -Dhadron.harness.nodes=N}.
+ * Runs two scenarios on real nodes in every build. The others are campaigns. Change the number of
+ * rounds and nodes with {@code -Dhadron.harness.rounds=N -Dhadron.harness.nodes=N}.
  */
 @Tag("slow")
 @Tag("alone")
