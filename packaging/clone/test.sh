@@ -79,11 +79,11 @@ build_tests() {
     die "the build failed; the whole log is in $TARGET/build.log"
 }
 
-# A few modules start too few processes to repay the archives.
+# Only the slow tests of tests/system start enough processes to repay the archive.
 archive_classes() {
     grep -q 'tests/system$' "$ROOT/target/queue-modules" || return 0
     "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$(cat "$ROOT/tests/fixtures/target/queue/class-path")" \
-        io.hadron.fixtures.archive.ClassArchives "$ROOT" < /dev/null
+        io.hadron.fixtures.archive.ClassArchive "$ROOT" < /dev/null
 }
 
 run_queue() {
@@ -144,7 +144,7 @@ run_tests() {
         if [ -n "$building" ]; then build_tests "$@"
         elif [ ! -f "$ROOT/target/queue-modules" ]; then die "no tests are built yet; run again without --no-build"; fi
         [ -n "$testing" ] || exit 0
-        archive_classes || die "the class archives could not be made"
+        [ "$lane" = quick ] || archive_classes || die "the class archive could not be made"
         run_queue "$@"
     fi
     status=$?

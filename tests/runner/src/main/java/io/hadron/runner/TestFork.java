@@ -62,7 +62,7 @@ final class TestFork implements AutoCloseable {
             command.add("@" + suite.folder().resolve("quick.args"));
         }
         Path archive = suite.folder().resolve("archive.args");
-        if (!suite.java17() && Files.exists(archive)) {
+        if (Files.exists(archive)) {
             command.add("@" + archive);
         }
         options.properties().forEach((name, value) -> command.add("-D" + name + "=" + value));

@@ -99,7 +99,10 @@ record TaggedTests(Path module, String type) implements Campaign {
                                 .toString());
         List<String> flags = new ArrayList<>();
         flags.add("@" + command.resolve("jvm.args"));
-        flags.add("@" + command.resolve("archive.args"));
+        Path archive = command.resolve("archive.args");
+        if (Files.exists(archive)) {
+            flags.add("@" + archive);
+        }
         if (setup.brief()) {
             flags.add("-Dhadron.harness.rounds=1");
             flags.add("-Dhadron.kill.rounds=1");
