@@ -318,7 +318,7 @@ class FollowedFilesTest {
         }
     }
 
-    /** So many entries move from the heap to a temporary file, which then grows. */
+    /** The ledger moves from the heap to a temporary file, which then grows. */
     @Test
     @Tag("slow")
     void aLedgerMayLieInATemporaryFile() throws Exception {
