@@ -12,10 +12,6 @@ import org.jspecify.annotations.Nullable;
  * A row of a {@link FieldTable}. Its declaration ends with {@link #doc}, which returns the field.
  */
 final class FieldRow<S, F extends FieldPath> {
-    interface Writer<S> {
-        @Nullable Object write(S spec, String namespace);
-    }
-
     interface Flattener<S> {
         void flatten(S spec, String path, Map<String, String> texts);
     }
@@ -24,7 +20,6 @@ final class FieldRow<S, F extends FieldPath> {
     private final FieldContent<S> content;
     private Predicate<S> present = _ -> true;
     private Flattener<S> flattener;
-    private Writer<S> writer;
     private boolean keepsPlace;
     private boolean lastInPlans;
     private boolean required;
@@ -37,7 +32,6 @@ final class FieldRow<S, F extends FieldPath> {
         this.field = field;
         this.content = content;
         this.flattener = content::flatten;
-        this.writer = content::write;
     }
 
     /** Leaves the field out of documents and plans unless the condition holds. */
@@ -55,12 +49,6 @@ final class FieldRow<S, F extends FieldPath> {
 
     FieldRow<S, F> plannedBy(Flattener<S> other) {
         flattener = other;
-        return this;
-    }
-
-    /** Gives documents another form of the value, which must be read as the same value. */
-    FieldRow<S, F> writtenBy(Writer<S> other) {
-        writer = other;
         return this;
     }
 
@@ -112,7 +100,7 @@ final class FieldRow<S, F extends FieldPath> {
     }
 
     void write(S spec, String namespace, Map<String, Object> fields) {
-        Object value = present.test(spec) ? writer.write(spec, namespace) : null;
+        Object value = present.test(spec) ? content.write(spec, namespace) : null;
         if (value != null) {
             fields.put(field.name(), value);
         }

@@ -10,6 +10,7 @@ import static io.hadron.core.fields.ValueType.oneOf;
 
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.GroupChoices;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
 import io.hadron.core.model.ObjectName;
@@ -28,6 +29,9 @@ import java.util.Optional;
 public final class GroupFields {
     private static final DeliveryPolicy USUAL = DeliveryPolicy.DEFAULT;
 
+    /** The value of {@code deadLetter} that drops messages. */
+    public static final ObjectName NO_LETTERS = new ObjectName("none");
+
     static final ValueType<Ordering> ORDERINGS = oneOf(Ordering.values(), Ordering::text);
     static final FieldTable<GroupSpec> SPEC = new FieldTable<>();
 
@@ -45,8 +49,10 @@ public final class GroupFields {
 
     public static final Field<Ordering> ORDERING =
             SPEC.defaulted("ordering", ORDERINGS, GroupSpec::ordering, Ordering.NONE)
+                    .onlyIf(spec -> spec.ordering() == Ordering.KEY || spec.choices().unordered())
                     .since(FeatureLevel.IDS_KEYS_DELAYS, "ordering: key")
-                    .doc("Whether the messages of a key keep their order.");
+                    .doc(
+                            "Whether the messages of a key keep their order. By default key on a compacted stream.");
     public static final Field<OnFailure> ON_FAILURE =
             SPEC.defaulted(
                             "onFailure",
@@ -68,7 +74,9 @@ public final class GroupFields {
                             number(1, DeliveryPolicy.MAX_DELIVERIES),
                             spec -> spec.delivery().maxDeliveries(),
                             USUAL.maxDeliveries())
-                    .doc("Attempts before a message goes to the dead-letter stream, if any.");
+                    .onlyIf(GroupSpec::limitsDeliveries)
+                    .doc(
+                            "Attempts before a message is given up. By default 10 with a deadLetter stream, and otherwise no limit.");
     private static final BackoffFields BACKOFF =
             BackoffFields.in(SPEC, spec -> spec.delivery().backoff());
     public static final LimitFields LIMIT = LimitFields.in(SPEC, GroupSpec::limit, "messages");
@@ -110,8 +118,9 @@ public final class GroupFields {
                     .doc(
                             "The most unfinished messages of one partition. By default 1000000, or 100000 with ordering: key.");
     public static final Field<ObjectName> DEAD_LETTER =
-            SPEC.optional("deadLetter", STREAM_NAME, GroupSpec::deadLetter)
-                    .doc("The stream that gets the messages that are given up.");
+            SPEC.optional("deadLetter", STREAM_NAME, GroupFields::deadLetter)
+                    .doc(
+                            "The stream for messages that are given up; none drops them. By default the group keeps them.");
     public static final Field<StartPosition> START =
             SPEC.defaulted("start", POSITION, GroupSpec::start, new StartPosition.First())
                     .doc("Where a new group begins: first, latest, an offset or a time.");
@@ -131,7 +140,15 @@ public final class GroupFields {
         Ordering ordering = spec.get(ORDERING);
         OnFailure onFailure = onFailure(spec, ordering);
         DeliveryPolicy delivery = delivery(spec, ordering);
-        ObjectName deadLetter = spec.find(DEAD_LETTER).orElse(null);
+        ObjectName named = spec.find(DEAD_LETTER).orElse(null);
+        ObjectName deadLetter = NO_LETTERS.equals(named) ? null : named;
+        GroupChoices choices =
+                new GroupChoices(
+                        spec.has(ORDERING) && ordering == Ordering.NONE,
+                        spec.has(MAX_DELIVERIES)
+                                && deadLetter == null
+                                && delivery.maxDeliveries() == USUAL.maxDeliveries(),
+                        NO_LETTERS.equals(named));
         StartPosition start = spec.get(START);
         OpenTransactions open = spec.get(OPEN_TRANSACTIONS);
         boolean mirror = spec.get(MIRROR);
@@ -158,7 +175,12 @@ public final class GroupFields {
                                         types,
                                         laterWithin,
                                         limit,
-                                        commitWithin)));
+                                        commitWithin,
+                                        choices)));
+    }
+
+    private static @Nullable ObjectName deadLetter(GroupSpec spec) {
+        return spec.choices().noLetters() ? NO_LETTERS : spec.deadLetter();
     }
 
     private static OnFailure onFailure(FieldSource spec, Ordering ordering) {

@@ -12,13 +12,13 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.model.PipelineChoices;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.RepeatSpec;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.TenantSpec;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,8 +49,12 @@ public final class PipelineFields {
             SPEC.choice("unique", "key", "none", PipelineSpec::unique)
                     .doc("With key, an event whose key has an open instance starts none.");
     public static final Field<Duration> DEDUPE =
-            SPEC.optional("dedupe", MEMORY, spec -> spec.events().dedupe())
-                    .doc("With unique: how long a repeated trigger is ignored. By default 24h.");
+            SPEC.optional(
+                            "dedupe",
+                            DURATION.checked(EventRules::checkDedupe),
+                            spec -> spec.events().dedupe())
+                    .doc(
+                            "How long a trigger with the same source, id and key is dropped. By default 24h; 0s drops none.");
     public static final Field.Values<String> CANCEL_ON =
             SPEC.values("cancelOn", TYPE_PATTERN, spec -> spec.events().cancelOn())
                     .doc("The types that cancel the instances of their key, with compensation.");
@@ -66,10 +70,14 @@ public final class PipelineFields {
                     .doc("The most running instances of each partition.");
     public static final Field<Ordering> ORDERING =
             SPEC.defaulted("ordering", GroupFields.ORDERINGS, PipelineSpec::ordering, Ordering.NONE)
-                    .doc("Whether the instances of a key run one after another.");
+                    .onlyIf(spec -> spec.ordering() == Ordering.KEY || spec.choices().unordered())
+                    .doc(
+                            "Whether the instances of a key run one after another. By default key on a compacted input.");
     public static final Field<StartPosition> START =
-            SPEC.defaulted("start", POSITION, PipelineSpec::start, new StartPosition.Latest())
-                    .doc("Where a new pipeline begins: first, latest, an offset or a time.");
+            SPEC.optional("start", POSITION, PipelineSpec::start)
+                    .onlyIf(spec -> !spec.choices().omitsStart())
+                    .doc(
+                            "Where a new pipeline begins: first, latest, an offset or a time. Needed if the input has records.");
     public static final Field<Integer> HISTORY =
             SPEC.defaulted(
                             "history",
@@ -83,7 +91,8 @@ public final class PipelineFields {
     public static final Field<Duration> HISTORY_TIME =
             SPEC.optional("historyTime", MEMORY, spec -> spec.end().historyTime())
                     .since(FeatureLevel.HANDLERS, "historyTime")
-                    .doc("Removes ended instances, with their values, after this time.");
+                    .doc(
+                            "Removes ended instances, with their values, after this time. By default the input's retention.time.");
     public static final Field<Duration> TIMEOUT =
             SPEC.optional("timeout", MEMORY, spec -> spec.end().timeout())
                     .since(FeatureLevel.HANDLERS, "the timeout of a pipeline")
@@ -126,7 +135,6 @@ public final class PipelineFields {
             SPEC.items("stages", StageFields.STAGE, PipelineSpec::stages)
                     .required()
                     .plannedBy(PipelineFields::flattenStages)
-                    .writtenBy(PipelineFields::writeStages)
                     .doc("The steps of each instance.");
 
     private PipelineFields() {}
@@ -142,7 +150,10 @@ public final class PipelineFields {
                         spec.find(DEDUPE).orElse(null));
         int maxParallel = spec.get(MAX_PARALLEL);
         Ordering ordering = spec.get(ORDERING);
-        StartPosition start = spec.get(START);
+        StartPosition start = spec.find(START).orElse(new StartPosition.Latest());
+        PipelineChoices choices =
+                new PipelineChoices(
+                        spec.has(ORDERING) && ordering == Ordering.NONE, !spec.has(START));
         int history = spec.get(HISTORY);
         Optional<ObjectName> deadLetter = spec.find(DEAD_LETTER);
         if (deadLetter.isPresent() && deadLetter.equals(input)) {
@@ -172,7 +183,8 @@ public final class PipelineFields {
                         events,
                         end,
                         tenants,
-                        mirror));
+                        mirror,
+                        choices));
     }
 
     private static EndRules end(FieldSource spec) {
@@ -261,26 +273,6 @@ public final class PipelineFields {
                 repeat,
                 call.call(),
                 null);
-    }
-
-    /**
-     * A stage in an {@code onFailure} states its {@code onUnknown}, since plans warn of a missing
-     * one. Released formats do not store whether the default was written.
-     */
-    private static List<Map<String, Object>> writeStages(PipelineSpec spec, String namespace) {
-        List<Map<String, Object>> written = new ArrayList<>();
-        for (StageSpec stage : spec.stages()) {
-            Map<String, Object> fields = StageFields.STAGE.write(stage, namespace);
-            if (stage.hasWorker()
-                    && spec.stages().stream()
-                            .anyMatch(other -> other.onFailure().contains(stage.name()))) {
-                Map<String, Object> retry = StageFields.RETRY.write(stage, namespace);
-                retry.putIfAbsent(StageFields.ON_UNKNOWN.name(), "fail");
-                fields.put(StageFields.RETRY.name(), retry);
-            }
-            written.add(fields);
-        }
-        return written;
     }
 
     /** Plans know stages by name, so that a new stage does not seem to change all later ones. */

@@ -12,6 +12,7 @@ import io.hadron.core.model.CallSpec;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OnUnknown;
 import io.hadron.core.model.Postponement;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.RepeatSpec;
@@ -35,6 +36,11 @@ public final class StageFields {
 
     private static final ValueType<ObjectName> PIPELINE_NAME =
             text(ObjectName::plain).shaped(ValueType.NAME.shape());
+    private static final ValueType<OnUnknown> UNKNOWN_OUTCOMES =
+            ValueType.oneOf(
+                    new OnUnknown[] {OnUnknown.FAIL, OnUnknown.PARK},
+                    chosen -> chosen == OnUnknown.PARK ? "park" : "fail");
+
     private static final FieldTable<Output> OUTPUT = new FieldTable<>();
     public static final Field<String> OUTPUT_NAME =
             OUTPUT.required("name", STAGE_NAME, Output::name)
@@ -139,9 +145,10 @@ public final class StageFields {
                             StageSpec.DEFAULT_ATTEMPTS)
                     .doc("Attempts before the stage is given up.");
     private static final BackoffFields BACKOFF = BackoffFields.in(RETRY, StageSpec::backoff);
-    public static final Field<Boolean> ON_UNKNOWN =
-            RETRY.choice("onUnknown", "park", "fail", StageSpec::parksUnknown)
-                    .doc("What happens if the last attempt ends without a known outcome.");
+    public static final Field<OnUnknown> ON_UNKNOWN =
+            RETRY.sparse("onUnknown", UNKNOWN_OUTCOMES, StageSpec::onUnknown, OnUnknown.DEFAULT)
+                    .doc(
+                            "What follows a last attempt without a known outcome. By default park, if a compensation or a caller would act on it.");
 
     public static final Field<Duration> WITHIN =
             RETRY.defaulted(
@@ -184,7 +191,7 @@ public final class StageFields {
         FieldSource retry = fields.section(RETRY);
         int attempts = retry.get(MAX_ATTEMPTS);
         Backoff backoff = BACKOFF.read(retry);
-        boolean parksUnknown = retry.get(ON_UNKNOWN);
+        OnUnknown onUnknown = retry.get(ON_UNKNOWN);
         Duration within = retry.get(WITHIN);
         retry.finish();
         Await await = await(fields).orElse(null);
@@ -213,7 +220,7 @@ public final class StageFields {
                         each,
                         onFailure,
                         uses,
-                        parksUnknown,
+                        onUnknown,
                         within,
                         repeat,
                         call,

@@ -73,6 +73,12 @@ public final class StreamFields {
             RETENTION
                     .optional("size", VOLUME, Retention::size)
                     .doc("The bytes that each partition keeps. At least 1MiB.");
+    public static final Field<Boolean> DELETES_UNFINISHED =
+            RETENTION
+                    .choice("unfinished", "delete", "keep", Retention::deletesUnfinished)
+                    .since(FeatureLevel.SAFE_DEFAULTS, "retention.unfinished")
+                    .doc(
+                            "Whether time also deletes records that a group, a pipeline or a sink has not finished.");
     public static final FieldTable<LocalRetention> LOCAL =
             RETENTION
                     .section("local", Retention::local)
@@ -257,8 +263,13 @@ public final class StreamFields {
             fields.problem(COMPACT_WITHIN, "must be at least compactAfter");
         }
         LocalRetention local = local(fields);
+        boolean deletesUnfinished = fields.get(DELETES_UNFINISHED);
+        if (deletesUnfinished && !fields.has(RETENTION_TIME)) {
+            fields.problem(DELETES_UNFINISHED, "has no effect without 'time'", "remove it");
+        }
         fields.finish();
-        return new Retention(time, size, compact, after, tombstones, within, local);
+        return new Retention(
+                time, size, compact, after, tombstones, within, local, deletesUnfinished);
     }
 
     private static @Nullable LocalRetention local(FieldSource retention) {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param cancelOn patterns of the types that cancel the instances of their key, with compensation
  * @param earlyEvents how long an awaited event is kept for a trigger that follows it; null = it is
  *     not kept
- * @param dedupe how long a pipeline with {@code unique} remembers the id of a trigger; null =
- *     {@link #DEFAULT_DEDUPE}
+ * @param dedupe how long the id of a trigger is remembered; zero = not at all; null = {@link
+ *     #DEFAULT_DEDUPE}
  */
 public record EventRules(
         List<String> cancelOn, @Nullable Duration earlyEvents, @Nullable Duration dedupe) {
@@ -23,7 +23,12 @@ public record EventRules(
     public EventRules {
         cancelOn = List.copyOf(cancelOn);
         earlyEvents = earlyEvents == null ? null : checkTime(earlyEvents);
-        dedupe = dedupe == null ? null : checkTime(dedupe);
+        dedupe = dedupe == null ? null : checkDedupe(dedupe);
+    }
+
+    /** Like {@link #checkTime}, but takes zero. */
+    public static Duration checkDedupe(Duration time) {
+        return time.isZero() ? time : checkTime(time);
     }
 
     /** Returns the time in whole milliseconds, or throws IllegalArgumentException. */

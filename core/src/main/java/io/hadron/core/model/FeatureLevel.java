@@ -60,8 +60,9 @@ import java.util.List;
  *       changed their source</td></tr>
  *   <tr><td>19</td><td>pipelines: specifications of version 4, entries from 83 on, snapshots of
  *       version 8; groups: types, laterWithin and commitWithin in the metadata, consumer entries 26 and 27, settlement 21, snapshots of versions 5 and 6</td></tr>
- *
  *   <tr><td>19</td><td>metadata: the stream of the plugins' locks</td></tr>
+ *   <tr><td>20</td><td>metadata: the choices of groups, retention.unfinished; specifications of
+ *       pipelines of version 6</td></tr>
  * </table>
  *
  * <p>A cluster at level 1 may go back to the first build. That build fails on an unknown column
@@ -76,7 +77,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The highest level that this build knows. New clusters start with it. */
-    public static final int NEWEST = 19;
+    public static final int NEWEST = 20;
 
     /** The first level with transactions. */
     public static final int TRANSACTIONS = 4;
@@ -154,6 +155,9 @@ public final class FeatureLevel {
      */
     public static final int KINESIS_SINK = 19;
 
+    /** The first level whose defaults neither lose work nor repeat it. */
+    public static final int SAFE_DEFAULTS = 20;
+
     /** For operators, the benefit of each level from the second on: one sentence a level. */
     private static final List<String> BRINGS =
             List.of(
@@ -176,7 +180,8 @@ public final class FeatureLevel {
                     "writes go through one journal, waiting instances rest on disk, and idle partitions do not slow a restart",
                     "new topics have offsets from 0 without gaps, links can copy from Kafka, and Kafka clients can sign in with SCRAM",
                     "streams can move their old records to S3 or a shared directory",
-                    "a damaged last write is told from a crash, a copy of the cluster cannot harm its tier, handlers can postpone work, share groups can read several topics, groups can choose types, and client certificates can name callers");
+                    "a damaged last write is told from a crash, a copy of the cluster cannot harm its tier, handlers can postpone work, share groups can read several topics, groups can choose types, and client certificates can name callers",
+                    "the defaults are safe: unknown outcomes are parked, repeated triggers are dropped, rejected and unfinished messages are kept, and sinks keep the order of keys");
 
     private FeatureLevel() {}
 

@@ -32,7 +32,8 @@ public record GroupSpec(
         List<String> types,
         Duration laterWithin,
         @Nullable StartLimit limit,
-        Duration commitWithin)
+        Duration commitWithin,
+        GroupChoices choices)
         implements Spec {
     public static final Duration DEFAULT_COMMIT_WITHIN = Duration.ofSeconds(1);
     public static final Duration MAX_COMMIT_WITHIN = Duration.ofMinutes(1);
@@ -71,7 +72,8 @@ public record GroupSpec(
                 List.of(),
                 Postponement.DEFAULT_WITHIN,
                 null,
-                DEFAULT_COMMIT_WITHIN);
+                DEFAULT_COMMIT_WITHIN,
+                GroupChoices.NONE);
     }
 
     /** All defaults. A new group begins at the first record, as users of a work queue expect. */
@@ -110,7 +112,37 @@ public record GroupSpec(
                 types,
                 laterWithin,
                 limit,
-                commitWithin);
+                commitWithin,
+                choices);
+    }
+
+    /** Returns a copy with other values for the fields whose defaults depend on the cluster. */
+    public GroupSpec with(
+            Ordering ordering,
+            DeliveryPolicy delivery,
+            @Nullable ObjectName deadLetter,
+            GroupChoices choices) {
+        return new GroupSpec(
+                stream,
+                ordering,
+                delivery,
+                deadLetter,
+                start,
+                openTransactions,
+                onFailure,
+                mirror,
+                types,
+                laterWithin,
+                limit,
+                commitWithin,
+                choices);
+    }
+
+    /** False if failed messages come again without end, whatever {@code maxDeliveries} is. */
+    public boolean limitsDeliveries() {
+        return deadLetter != null
+                || choices.usualMaxDeliveries()
+                || delivery.maxDeliveries() != DeliveryPolicy.DEFAULT.maxDeliveries();
     }
 
     public boolean hasOwnCommitWithin() {
@@ -145,6 +177,7 @@ public record GroupSpec(
                 + (hasOwnLaterWithin() ? ", laterWithin=" + laterWithin : "")
                 + (limit == null ? "" : ", " + limit)
                 + (hasOwnCommitWithin() ? ", commitWithin=" + commitWithin : "")
+                + (choices.equals(GroupChoices.NONE) ? "" : ", " + choices)
                 + (mirror ? ", mirror]" : "]");
     }
 

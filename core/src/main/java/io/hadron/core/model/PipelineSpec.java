@@ -1,5 +1,6 @@
 package io.hadron.core.model;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -38,7 +39,8 @@ public record PipelineSpec(
         EventRules events,
         EndRules end,
         @Nullable TenantSpec tenants,
-        boolean mirror)
+        boolean mirror,
+        PipelineChoices choices)
         implements Spec {
     public static final int MAX_STAGES = 100;
     public static final int MAX_EVENT_WAITS = 16;
@@ -80,7 +82,8 @@ public record PipelineSpec(
                 events,
                 EndRules.NONE,
                 null,
-                false);
+                false,
+                PipelineChoices.NONE);
     }
 
     public PipelineSpec withMirror(boolean follows) {
@@ -101,7 +104,38 @@ public record PipelineSpec(
                 events,
                 end,
                 tenants,
-                mirror);
+                mirror,
+                choices);
+    }
+
+    /** Returns a copy with other values for the fields whose defaults depend on the cluster. */
+    public PipelineSpec with(
+            Ordering ordering,
+            StartPosition start,
+            List<StageSpec> stages,
+            PipelineChoices choices) {
+        return new PipelineSpec(
+                input,
+                triggers,
+                maxParallel,
+                ordering,
+                start,
+                history,
+                deadLetter,
+                stages,
+                unique,
+                events,
+                end,
+                tenants,
+                mirror,
+                choices);
+    }
+
+    /** Tells whether only {@link FeatureLevel#SAFE_DEFAULTS} can store the pipeline. */
+    public boolean needsChoices() {
+        return !choices.equals(PipelineChoices.NONE)
+                || Duration.ZERO.equals(events.dedupe())
+                || stages.stream().anyMatch(stage -> stage.onUnknown() == OnUnknown.FAIL);
     }
 
     /** Tells whether the pipeline needs {@link FeatureLevel#WORKFLOWS}. */
@@ -259,6 +293,7 @@ public record PipelineSpec(
                                 unique,
                                 events)
                 + (needsLoops() ? ", " + end + ", " + tenants : "")
+                + (choices.equals(PipelineChoices.NONE) ? "" : ", " + choices)
                 + (mirror ? ", mirror" : "");
     }
 }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param tombstoneTime how long a tombstone stays after all replicas have applied it
  * @param compactWithin how long a record waits for a pass at most; null for {@code tombstoneTime}
  * @param local null unless old records move to the tier. The other limits cover the whole log
+ * @param deletesUnfinished whether {@code time} also deletes records that a consumer still needs
  */
 public record Retention(
         @Nullable Duration time,
@@ -24,7 +25,8 @@ public record Retention(
         Duration compactAfter,
         Duration tombstoneTime,
         @Nullable Duration compactWithin,
-        @Nullable LocalRetention local) {
+        @Nullable LocalRetention local,
+        boolean deletesUnfinished) {
     public static final Duration DEFAULT_COMPACT_AFTER = Duration.ofMinutes(10);
     public static final Duration DEFAULT_TOMBSTONE_TIME = Duration.ofDays(1);
 
@@ -57,21 +59,28 @@ public record Retention(
 
     /** Limits without key compaction. */
     public Retention(@Nullable Duration time, @Nullable DataSize size) {
-        this(time, size, false, DEFAULT_COMPACT_AFTER, DEFAULT_TOMBSTONE_TIME, null, null);
+        this(time, size, false, DEFAULT_COMPACT_AFTER, DEFAULT_TOMBSTONE_TIME, null, null, false);
     }
 
     /** Returns these limits with key compaction. */
     public Retention compacted(Duration after, Duration tombstones) {
-        return new Retention(time, size, true, after, tombstones, compactWithin, local);
+        return new Retention(
+                time, size, true, after, tombstones, compactWithin, local, deletesUnfinished);
     }
 
     public Retention withCompactWithin(Duration within) {
-        return new Retention(time, size, compact, compactAfter, tombstoneTime, within, local);
+        return new Retention(
+                time, size, compact, compactAfter, tombstoneTime, within, local, deletesUnfinished);
     }
 
     public Retention withLocal(@Nullable LocalRetention limits) {
         return new Retention(
-                time, size, compact, compactAfter, tombstoneTime, compactWithin, limits);
+                time, size, compact, compactAfter, tombstoneTime, compactWithin, limits, deletesUnfinished);
+    }
+
+    public Retention withDeletesUnfinished(boolean deletes) {
+        return new Retention(
+                time, size, compact, compactAfter, tombstoneTime, compactWithin, local, deletes);
     }
 
     /** Whether old records move to the tier. Packs may remain after this has become false. */
@@ -84,12 +93,14 @@ public record Retention(
         return compactWithin == null ? tombstoneTime : compactWithin;
     }
 
-    /** Whether the time or size of {@code next} may delete records that are kept now. */
+    /** Whether the limits of {@code next} may delete records that are kept now. */
     public boolean losesDataWhenChangedTo(Retention next) {
-        return isShorter(time, next.time) || isShorter(size, next.size);
+        return isShorter(time, next.time)
+                || isShorter(size, next.size)
+                || (next.time != null && next.deletesUnfinished && !deletesUnfinished);
     }
 
-    /** This text is part of stored fingerprints, so {@code local} appears only if it is set. */
+    /** This text is part of stored fingerprints, so newer fields appear only if they are set. */
     @Override
     public String toString() {
         return "Retention[time=%s, size=%s, compact=%s, compactAfter=%s, tombstoneTime=%s, compactWithin=%s%s]"
@@ -100,7 +111,8 @@ public record Retention(
                         compactAfter,
                         tombstoneTime,
                         compactWithin,
-                        local == null ? "" : ", local=" + local);
+                        (local == null ? "" : ", local=" + local)
+                                + (deletesUnfinished ? ", deletesUnfinished" : ""));
     }
 
     private static <T extends Comparable<T>> boolean isShorter(@Nullable T now, @Nullable T next) {

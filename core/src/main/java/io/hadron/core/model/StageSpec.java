@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param onFailure the stage runs only if one of these stages is given up
  * @param uses outputs that this stage gets if they exist; it waits for their stages as for {@code
  *     after}
- * @param parksUnknown the stage is parked if its last attempt has an unknown outcome
  * @param within how long after the stage's begin a handler may postpone it without an attempt
  * @param repeat null unless the stage ends a loop
  * @param call null unless another pipeline does the stage. Its outputs are results of that pipeline
@@ -41,7 +40,7 @@ public record StageSpec(
         @Nullable Dependency each,
         List<String> onFailure,
         List<Dependency> uses,
-        boolean parksUnknown,
+        OnUnknown onUnknown,
         Duration within,
         @Nullable RepeatSpec repeat,
         @Nullable CallSpec call,
@@ -185,7 +184,7 @@ public record StageSpec(
                 each,
                 onFailure,
                 uses,
-                parksUnknown,
+                parksUnknown ? OnUnknown.PARK : OnUnknown.DEFAULT,
                 Postponement.DEFAULT_WITHIN,
                 null,
                 null,
@@ -210,12 +209,38 @@ public record StageSpec(
                 each,
                 onFailure,
                 uses,
-                parksUnknown,
+                onUnknown,
                 within,
                 repeat,
                 call,
                 limit,
                 undoes);
+    }
+
+    public StageSpec withOnUnknown(OnUnknown next) {
+        return new StageSpec(
+                name,
+                after,
+                dependencies,
+                outputs,
+                timeout,
+                maxAttempts,
+                backoff,
+                await,
+                each,
+                onFailure,
+                uses,
+                next,
+                within,
+                repeat,
+                call,
+                limit,
+                undoes);
+    }
+
+    /** Tells whether the document has {@code onUnknown: park}. */
+    public boolean parksUnknown() {
+        return onUnknown == OnUnknown.PARK;
     }
 
     /**
@@ -280,7 +305,8 @@ public record StageSpec(
         return "StageSpec[name=%s, after=%s, dependencies=%s, outputs=%s, timeout=%s, maxAttempts=%s"
                         .formatted(name, after, dependencies, outputs, timeout, maxAttempts)
                 + ", backoff=%s, await=%s, each=%s, onFailure=%s, uses=%s, parksUnknown=%s"
-                        .formatted(backoff, await, each, onFailure, uses, parksUnknown)
+                        .formatted(backoff, await, each, onFailure, uses, parksUnknown())
+                + (onUnknown == OnUnknown.FAIL ? ", failsUnknown" : "")
                 + (hasOwnWithin() ? ", within=" + within : "")
                 + (undoes == null ? "" : ", undoes=" + undoes)
                 + (needsLoops() ? ", %s, %s, %s]".formatted(repeat, call, limit) : "]");
@@ -318,7 +344,7 @@ public record StageSpec(
 
     /** Tells whether the stage needs {@link FeatureLevel#OUTCOMES}. */
     public boolean needsOutcomes() {
-        return !uses.isEmpty() || parksUnknown || (await != null && await.continues);
+        return !uses.isEmpty() || parksUnknown() || (await != null && await.continues);
     }
 
     public boolean awaitsEvent() {

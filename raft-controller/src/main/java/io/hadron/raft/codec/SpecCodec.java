@@ -5,6 +5,7 @@ import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Dedupe;
+import io.hadron.core.model.GroupChoices;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
 import io.hadron.core.model.LocalRetention;
@@ -92,7 +93,9 @@ final class SpecCodec {
             out.setDense(spec.isDense());
         }
         encode(spec.timestamps(), out);
-        return out.setWasCompacted(spec.wasCompacted()).build();
+        return out.setWasCompacted(spec.wasCompacted())
+                .setDeletesUnfinished(spec.retention().deletesUnfinished())
+                .build();
     }
 
     private static void encode(Timestamps rules, CrcStreamSpec.Builder out) {
@@ -132,7 +135,9 @@ final class SpecCodec {
                 type,
                 spec.hasPartitions() ? spec.getPartitions() : 1,
                 spec.hasReplicas() ? spec.getReplicas() : 1,
-                retention.withLocal(TierCodec.local(spec)),
+                retention
+                        .withLocal(TierCodec.local(spec))
+                        .withDeletesUnfinished(spec.getDeletesUnfinished()),
                 new DataSize(spec.getMaxRecordBytes()),
                 spec.hasDedupe() ? dedupe(spec.getDedupe()) : null,
                 spec.hasMirror() ? MirrorCodec.decode(spec.getMirror()) : null,
@@ -182,7 +187,10 @@ final class SpecCodec {
                                     case SKIP -> CrcOpenTransactions.CRC_OPEN_SKIP;
                                     case WAIT -> CrcOpenTransactions.CRC_OPEN_WAIT;
                                 });
-        out.addAllTypes(spec.types());
+        out.addAllTypes(spec.types())
+                .setUnordered(spec.choices().unordered())
+                .setUsualMaxDeliveries(spec.choices().usualMaxDeliveries())
+                .setNoLetters(spec.choices().noLetters());
         StartLimit limit = spec.limit();
         if (limit != null) {
             out.setLimitRate(limit.rate())
@@ -259,7 +267,9 @@ final class SpecCodec {
                                 spec.getLimitInFlight()),
                 spec.hasCommitWithinMs()
                         ? Duration.ofMillis(spec.getCommitWithinMs())
-                        : GroupSpec.DEFAULT_COMMIT_WITHIN);
+                        : GroupSpec.DEFAULT_COMMIT_WITHIN,
+                new GroupChoices(
+                        spec.getUnordered(), spec.getUsualMaxDeliveries(), spec.getNoLetters()));
     }
 
     private static OnFailure onFailure(CrcGroupSpec spec) {

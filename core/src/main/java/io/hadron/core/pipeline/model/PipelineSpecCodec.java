@@ -7,7 +7,9 @@ import io.hadron.core.model.Backoff;
 import io.hadron.core.model.EndRules;
 import io.hadron.core.model.EventRules;
 import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OnUnknown;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.model.PipelineChoices;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Postponement;
 import io.hadron.core.model.QualifiedName;
@@ -35,6 +37,9 @@ public final class PipelineSpecCodec {
     /** The version of a specification that {@linkplain PipelineSpec#needsLoops needs} it. */
     private static final int LOOPS = 5;
 
+    /** The version of a specification that {@linkplain PipelineSpec#needsChoices needs} it. */
+    private static final int CHOICES = 6;
+
     private PipelineSpecCodec() {}
 
     public static byte[] encode(PipelineSpec spec) {
@@ -49,14 +54,7 @@ public final class PipelineSpecCodec {
     }
 
     public static void write(ByteWriter out, PipelineSpec spec) {
-        int version =
-                spec.needsLoops()
-                        ? LOOPS
-                        : spec.stages().stream().anyMatch(StageSpec::hasOwnWithin)
-                                ? WITHIN
-                                : spec.needsOutcomes()
-                                        ? OUTCOMES
-                                        : spec.isWorkflow() ? WORKFLOW : VERSION;
+        int version = version(spec);
         out.writeByte(version);
         out.writeText(spec.input().value());
         ListCodec.write(out, spec.triggers(), out::writeText);
@@ -75,9 +73,30 @@ public final class PipelineSpecCodec {
             writeTime(out, spec.events().earlyEvents());
             writeTime(out, spec.events().dedupe());
         }
+        if (version >= CHOICES) {
+            out.writeFlag(Duration.ZERO.equals(spec.events().dedupe()));
+        }
         if (version >= LOOPS) {
             LoopSpecCodec.write(out, spec);
         }
+        if (version >= CHOICES) {
+            out.writeFlag(spec.choices().unordered());
+            out.writeFlag(spec.choices().omitsStart());
+        }
+    }
+
+    /** Returns the oldest version that can hold the specification. */
+    private static int version(PipelineSpec spec) {
+        if (spec.needsChoices()) {
+            return CHOICES;
+        }
+        if (spec.needsLoops()) {
+            return LOOPS;
+        }
+        if (spec.stages().stream().anyMatch(StageSpec::hasOwnWithin)) {
+            return WITHIN;
+        }
+        return spec.needsOutcomes() ? OUTCOMES : spec.isWorkflow() ? WORKFLOW : VERSION;
     }
 
     static void writeTime(ByteWriter out, @Nullable Duration time) {
@@ -143,11 +162,14 @@ public final class PipelineSpecCodec {
             ListCodec.write(out, stage.uses(), used -> out.writeText(used.toString()));
             out.writeFlag(stage.parksUnknown());
         }
+        if (version >= CHOICES) {
+            out.writeFlag(stage.onUnknown() == OnUnknown.FAIL);
+        }
     }
 
     public static PipelineSpec read(ByteReader in) {
         int version = in.readByte();
-        if (version < VERSION || version > LOOPS) {
+        if (version < VERSION || version > CHOICES) {
             throw new MalformedConsumerDataException("a pipeline of a newer version");
         }
         try {
@@ -161,16 +183,30 @@ public final class PipelineSpecCodec {
                     optionalName(in.readText()),
                     ListCodec.read(in, () -> readStage(in, version)),
                     version >= WORKFLOW && in.readFlag(),
-                    version >= OUTCOMES
-                            ? new EventRules(
-                                    ListCodec.read(in, in::readText), readTime(in), readTime(in))
-                            : EventRules.NONE,
+                    version >= OUTCOMES ? readEvents(in, version) : EventRules.NONE,
                     version >= LOOPS ? LoopSpecCodec.readEnd(in) : EndRules.NONE,
                     version >= LOOPS ? LoopSpecCodec.readTenants(in) : null,
-                    false);
+                    false,
+                    version >= CHOICES
+                            ? new PipelineChoices(in.readFlag(), in.readFlag())
+                            : PipelineChoices.NONE);
         } catch (IllegalArgumentException e) {
             throw new MalformedConsumerDataException("an invalid pipeline: " + e.getMessage());
         }
+    }
+
+    private static EventRules readEvents(ByteReader in, int version) {
+        List<String> cancelOn = ListCodec.read(in, in::readText);
+        Duration earlyEvents = readTime(in);
+        Duration dedupe = readTime(in);
+        boolean dedupeIsOff = version >= CHOICES && in.readFlag();
+        return new EventRules(cancelOn, earlyEvents, dedupeIsOff ? Duration.ZERO : dedupe);
+    }
+
+    private static OnUnknown readOnUnknown(ByteReader in, int version) {
+        boolean parks = version >= OUTCOMES && in.readFlag();
+        boolean fails = version >= CHOICES && in.readFlag();
+        return parks ? OnUnknown.PARK : fails ? OnUnknown.FAIL : OnUnknown.DEFAULT;
     }
 
     private static @Nullable ObjectName optionalName(String text) {
@@ -194,7 +230,7 @@ public final class PipelineSpecCodec {
                 outcomes
                         ? ListCodec.read(in, () -> StageSpec.Dependency.parse(in.readText()))
                         : List.of(),
-                outcomes && in.readFlag(),
+                readOnUnknown(in, version),
                 version >= WITHIN
                         ? Duration.ofMillis(in.readNumber())
                         : Postponement.DEFAULT_WITHIN,

@@ -161,7 +161,8 @@ record GroupCreation(
                 List.of(),
                 model.laterWithin(),
                 model.limit(),
-                model.commitWithin());
+                model.commitWithin(),
+                model.choices());
     }
 
     /** Refuses a group that follows its original at the source of a mirror. */

@@ -214,7 +214,8 @@ public record GroupConfigs(Map<String, String> stored, Map<String, String> inher
                 spec.types(),
                 spec.laterWithin(),
                 spec.limit(),
-                spec.commitWithin());
+                spec.commitWithin(),
+                spec.choices());
     }
 
     /** Refuses values that no native group can have, with an {@code ApiException}. */

@@ -1,0 +1,14 @@
+package io.hadron.core.model;
+
+/**
+ * What the document of a group states, where the other values of its spec do not tell. Stored from
+ * {@link FeatureLevel#SAFE_DEFAULTS} on.
+ *
+ * @param unordered it has {@code ordering: none}, which also holds on a compacted stream
+ * @param usualMaxDeliveries it has the default value of {@code maxDeliveries}, and no dead-letter
+ *     stream
+ * @param noLetters it has {@code deadLetter: none}, so messages that are given up are dropped
+ */
+public record GroupChoices(boolean unordered, boolean usualMaxDeliveries, boolean noLetters) {
+    public static final GroupChoices NONE = new GroupChoices(false, false, false);
+}

@@ -1,0 +1,11 @@
+package io.hadron.core.model;
+
+/** What follows a last attempt whose outcome is unknown. */
+public enum OnUnknown {
+    /** The document does not say, so the rules of the feature level decide. */
+    DEFAULT,
+    /** The stage waits for a late result or an operator. */
+    PARK,
+    /** The stage fails. Stored from {@link FeatureLevel#SAFE_DEFAULTS} on. */
+    FAIL
+}

@@ -1,0 +1,12 @@
+package io.hadron.core.model;
+
+/**
+ * What the document of a pipeline states, where the other values of its spec do not tell. Stored
+ * from {@link FeatureLevel#SAFE_DEFAULTS} on.
+ *
+ * @param unordered it has {@code ordering: none}, which also holds on a compacted input
+ * @param omitsStart it has no {@code start}. The planner supplies one, so no stored spec has this
+ */
+public record PipelineChoices(boolean unordered, boolean omitsStart) {
+    public static final PipelineChoices NONE = new PipelineChoices(false, false);
+}
