@@ -152,10 +152,15 @@ export class Hadron {
     return (await this.#transport.call<wire.InstanceHistory>(request, { repeatable: true })).json;
   }
 
-  /** Ends an open instance. With `compensate`, its running attempts end first, and its `onFailure` stages run. */
-  async cancel(pipeline: string, instance: string, options: { compensate?: boolean } = {}): Promise<void> {
-    checkNames(options, 'compensate');
-    await this.#order(pipeline, 'cancel', { instance: checkedId(instance), ...options });
+  /**
+   * Cancels an open instance: its running attempts end, and then its `onFailure` stages run.
+   * With `abandon`, or `compensate: false`, it ends at once, and nothing is undone.
+   */
+  async cancel(pipeline: string, instance: string, options: { abandon?: boolean; compensate?: boolean } = {}): Promise<void> {
+    checkNames(options, 'abandon', 'compensate');
+    // A node of 1.2 compensates only if it is told to.
+    const how = options.abandon === true || options.compensate === false ? 'abandon' : 'compensate';
+    await this.#order(pipeline, 'cancel', { instance: checkedId(instance), [how]: true });
   }
 
   /** Gives the parked stages of an instance their attempts again; with `latest`, in the newest revision. */

@@ -198,9 +198,13 @@ class Hadron:
         history: wire.InstanceHistory = self._transport.call(request, repeatable=True).json
         return history
 
-    def cancel(self, pipeline: str, instance: str, *, compensate: bool = False) -> None:
-        """Ends an open instance. With `compensate`, its running attempts end first, and its `onFailure` stages run."""
-        query = {"instance": _instance(instance), "compensate": compensate}
+    def cancel(self, pipeline: str, instance: str, *, abandon: bool = False, compensate: bool = True) -> None:
+        """Cancels an open instance: its running attempts end, and then its `onFailure` stages run.
+
+        With `abandon`, or `compensate=False`, it ends at once, and nothing is undone.
+        """
+        # A node of 1.2 compensates only if it is told to.
+        query = {"instance": _instance(instance), "abandon" if abandon or not compensate else "compensate": True}
         self._transport.call(Request(f"/pipelines/{_path(pipeline)}/cancel", query), repeatable=False)
 
     def retry(self, pipeline: str, instance: str, *, latest: bool = False) -> None:

@@ -96,7 +96,7 @@ record InstanceAdvice(
         }
         if (info().event().key() == null && hasReason(StepCause.WAIT_WITHOUT_KEY)) {
             lines.add("Publish the event again with a key; a retry fails in the same way.");
-            lines.add("Next: " + command("cancel") + " --compensate");
+            lines.add("Next: " + command("cancel"));
             return;
         }
         for (InstanceInfo.Stage stage : info().stages()) {

@@ -198,7 +198,7 @@ public final class PipelineCommand {
         }
     }
 
-    @Command(name = "cancel", description = "End open instances. Their committed outputs stay.")
+    @Command(name = "cancel", description = "Stop open instances, and run their onFailure stages.")
     static final class Cancel extends OfInstances {
         @Option(
                 names = {"-y", "--yes"},
@@ -206,8 +206,11 @@ public final class PipelineCommand {
         private boolean yes;
 
         @Option(
-                names = "--compensate",
-                description = "Let running attempts end, then run the onFailure stages.")
+                names = "--abandon",
+                description = "End them and their children at once, and undo nothing.")
+        private boolean abandon;
+
+        @Option(names = "--compensate", description = "The default.")
         private boolean compensate;
 
         @Option(
@@ -223,19 +226,24 @@ public final class PipelineCommand {
         }
 
         private Report<CancelResult> cancel(Session session, String name) {
+            if (abandon && compensate) {
+                throw OperationFailure.usage(
+                        "--abandon compensates nothing", "leave out --abandon or --compensate");
+            }
             if (key != null) {
                 if (hasChoice()) {
                     throw OperationFailure.usage(
                             "--key chooses the instances by itself",
                             "leave out INSTANCE, --parked, --stage and --reason");
                 }
-                return new InstanceOrders(session, name).cancelKey(key, compensate);
+                return new InstanceOrders(session, name).cancelKey(key, !abandon);
             }
             InstanceChoice choice = choice(name);
             if (choice instanceof InstanceChoice.Parked) {
-                Confirmation.ask(session, yes, "Cancel the parked instances of " + name + "?");
+                String verb = abandon ? "Abandon" : "Cancel";
+                Confirmation.ask(session, yes, verb + " the parked instances of " + name + "?");
             }
-            return new InstanceOrders(session, name).cancel(choice, compensate);
+            return new InstanceOrders(session, name).cancel(choice, !abandon);
         }
     }
 

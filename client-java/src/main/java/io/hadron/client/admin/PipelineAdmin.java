@@ -183,19 +183,25 @@ public interface PipelineAdmin {
     }
 
     /**
-     * Ends an open instance. Committed outputs stay; results of running attempts are refused.
+     * Cancels an open instance, and runs the {@code onFailure} stages of the stages that this
+     * stops, also in its children. Running attempts end first. The call does not wait for either.
+     * An instance that nothing can compensate ends at once.
      *
      * @throws io.hadron.client.HadronException.Conflict if the instance has ended otherwise
      */
     void cancel(String pipeline, String id);
 
     /**
-     * Cancels the open instances of a key on all partitions. It also needs the right to consume the
-     * input.
+     * Cancels the open instances of a key on all partitions, as {@link #cancel} does. It also needs
+     * the right to consume the input.
      *
-     * @param compensate true acts as {@link #compensate}, and false as {@link #cancel}
      * @return the ids of the instances
      */
+    default List<String> cancelKey(String pipeline, String key) {
+        return cancelKey(pipeline, key, true);
+    }
+
+    /** Calls {@link #cancelKey(String, String)} if true, and {@link #abandonKey} if false. */
     default List<String> cancelKey(String pipeline, String key, boolean compensate) {
         throw unsupported();
     }
@@ -207,18 +213,33 @@ public interface PipelineAdmin {
     long cancelParked(String pipeline, String stage);
 
     /**
-     * Cancels an open instance, and runs the {@code onFailure} stages of the stages that this
-     * stops. Running attempts end first. The call does not wait for either.
+     * Ends an open instance and its children at once, and undoes nothing. A compensation that has
+     * begun stops too. Committed outputs stay; results of running attempts are refused.
      *
      * @throws io.hadron.client.HadronException.Conflict if the instance has ended otherwise
      */
-    default void compensate(String pipeline, String id) {
-        throw new UnsupportedOperationException("this client has no workflows");
+    default void abandon(String pipeline, String id) {
+        throw unsupported();
     }
 
-    /** As {@link #cancelParked}, with the compensation of {@link #compensate}. */
+    /** As {@link #cancelKey(String, String)}, without compensation: see {@link #abandon}. */
+    default List<String> abandonKey(String pipeline, String key) {
+        return cancelKey(pipeline, key, false);
+    }
+
+    /** As {@link #cancelParked}, without compensation: see {@link #abandon}. */
+    default long abandonParked(String pipeline, String stage) {
+        throw unsupported();
+    }
+
+    /** The same as {@link #cancel}. */
+    default void compensate(String pipeline, String id) {
+        cancel(pipeline, id);
+    }
+
+    /** The same as {@link #cancelParked}. */
     default long compensateParked(String pipeline, String stage) {
-        throw new UnsupportedOperationException("this client has no workflows");
+        return cancelParked(pipeline, stage);
     }
 
     /**

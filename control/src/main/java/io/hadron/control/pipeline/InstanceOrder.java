@@ -56,7 +56,8 @@ record InstanceOrder(
             }
             case ORDER_RETRY -> give(Order.RETRY);
             case ORDER_RETRY_LATEST -> give(Order.RETRY_LATEST);
-            case ORDER_CANCEL -> give(Order.CANCEL);
+            case ORDER_CANCEL ->
+                    give(request.getAbandon() || !isSafe() ? Order.CANCEL : Order.COMPENSATE);
             case ORDER_COMPENSATE -> give(Order.COMPENSATE);
             case ORDER_RERUN -> give(Order.RERUN);
             case ORDER_RERUN_LATEST -> give(Order.RERUN_LATEST);
@@ -70,16 +71,18 @@ record InstanceOrder(
         };
     }
 
+    private boolean isSafe() {
+        return writer.metadata().featureLevel() >= FeatureLevel.SAFE_DEFAULTS;
+    }
+
     private @Nullable Failure give(Order order) {
         if (request.getAllParked()) {
             giveToParked(order);
             return null;
         }
         InstanceView instance = view.instance(request.getOffset());
-        if (instance != null && isRepeated(order, instance)) {
-            return null;
-        }
-        return refusal(step(order, request.getOffset()));
+        return refusal(
+                instance == null ? step(order, request.getOffset()) : step(order, instance));
     }
 
     /** Gives an order that is about the idempotency keys of one run. */
@@ -134,7 +137,7 @@ record InstanceOrder(
                                 .toList());
     }
 
-    private @Nullable Failure refusal(PipelineOutcome outcome) {
+    private @Nullable Failure refusal(@Nullable PipelineOutcome outcome) {
         String name = name(request.getOffset());
         if (outcome instanceof PipelineOutcome.Unfit(String reason, boolean ofRevision)) {
             FailureCause cause = ofRevision ? FailureCause.UNFIT_REVISION : FailureCause.NONE;
@@ -165,8 +168,7 @@ record InstanceOrder(
             listBytes += instance == null ? 0 : instance.listBytes();
             if (instance != null
                     && (stage.isEmpty() || instance.isAt(stage, true))
-                    && !isRepeated(order, instance)
-                    && step(order, offset) instanceof PipelineOutcome.Unfit(String reason, _)) {
+                    && step(order, instance) instanceof PipelineOutcome.Unfit(String reason, _)) {
                 if (response.getUnfit() == 0) {
                     response.setUnfitReason(name(offset) + ": " + reason);
                 }
@@ -192,6 +194,14 @@ record InstanceOrder(
                             || (instance.phase() == InstancePhase.CANCELLED
                                     && !instance.canCompensate());
         };
+    }
+
+    /** Returns null if the instance has the order already. */
+    private @Nullable PipelineOutcome step(Order order, InstanceView instance) {
+        // Where nothing can be undone, no stage is tried again only to learn its outcome.
+        boolean ends = order == Order.COMPENSATE && isSafe() && !instance.mayBeUndone();
+        Order given = ends ? Order.CANCEL : order;
+        return isRepeated(given, instance) ? null : step(given, instance.offset());
     }
 
     private PipelineOutcome step(Order order, long offset) {
@@ -228,7 +238,11 @@ record InstanceOrder(
             case OPEN ->
                     Failures.of(
                             ErrorCode.INSTANCE_STATE,
-                            instance + " is open; cancel it before a rerun");
+                            instance
+                                    + " is open; cancel it before a rerun"
+                                    + (stage.isEmpty()
+                                            ? ""
+                                            : ", with --abandon if the earlier stages must stay done"));
             case TRUNCATED ->
                     Failures.builder(
                                     ErrorCode.INSTANCE_STATE,

@@ -28,7 +28,7 @@ export const titleOf = ({ key, id }) => (key && key.length <= MAX_KEY_LENGTH ? v
  * @param {string} verb
  * @param {string} name
  * @param {{instance?: string, parked?: boolean, stage?: string, reason?: string, from?: string,
- *   latest?: boolean, compensate?: boolean}} [query]
+ *   latest?: boolean, abandon?: boolean}} [query]
  */
 function order(verb, name, query = {}) {
   const { instance, ...options } = query;
@@ -50,7 +50,7 @@ function useCheck(label) {
   return [checked, html`<${Check} checked=${checked} onChange=${setChecked}>${label}<//>`];
 }
 
-const useCompensation = () => useCheck('Compensate: run the onFailure stages, if there are any');
+const useAbandon = () => useCheck('Abandon: end at once, and undo nothing');
 
 /**
  * @param {InstanceHistory} instance
@@ -108,12 +108,12 @@ export function RetryParked({ label, kind, ...selection }) {
 /** @param {Selection} selection */
 export function CancelParked(selection) {
   const { name, stage, reason, unavailable } = selection;
-  const [compensate, choice] = useCompensation();
+  const [abandon, choice] = useAbandon();
   return html`
     <${Action} small label="Cancel all" icon="ban" title="Cancel the parked instances?" typeName=${name}
-      unavailable=${unavailable} ...${order('cancel', name, { parked: true, stage, reason, compensate })}
+      unavailable=${unavailable} ...${order('cancel', name, { parked: true, stage, reason, abandon })}
       done=${(/** @type {CancelResult} */ { cancelled }) => `Cancelled ${plural(cancelled, 'instance')}`}>
-      <p>Their remaining stages never run. Outputs of finished stages stay.</p>
+      <p>Their remaining stages never run.${!abandon && ' Their onFailure stages undo the finished work.'}</p>
       ${matches(selection)}
       ${choice}
     <//>`;
@@ -136,14 +136,15 @@ export function Retry({ instance, revision }) {
 /** @param {{instance: InstanceHistory}} props */
 export function Cancel({ instance }) {
   const { pipeline, id, cancelling } = instance;
-  const [compensate, choice] = useCompensation();
+  const [abandon, choice] = useAbandon();
   const doubtful = instance.stages.filter(({ uncertain }) => uncertain).map(({ name }) => name);
-  // The key closes the dialog if someone else orders a compensation, which confirming would then stop.
+  const verb = cancelling ? 'Abandon' : 'Cancel';
+  // The key closes the dialog if someone else cancels first, since the dialog then offers only to abandon.
   return html`
-    <${Action} key=${cancelling} label="Cancel instance" icon="ban" title="Cancel ${titleOf(instance)}?" typeName=${id}
-      ...${order('cancel', pipeline, { instance: id, compensate: compensate && !cancelling })}
+    <${Action} key=${cancelling} label="${verb} instance" icon="ban" title="${verb} ${titleOf(instance)}?" typeName=${id}
+      ...${order('cancel', pipeline, { instance: id, abandon: abandon || cancelling })}
       done=${() => `Cancelled ${titleOf(instance)}`}>
-      <p>Its remaining stages do not run. Outputs of finished stages stay.</p>
+      <p>Its remaining stages do not run.${!abandon && !cancelling && ' Its onFailure stages undo the finished work.'}</p>
       ${doubtful.length > 0 && html`
         <p><b>${doubtful.join(', ')} may have taken effect.</b> Only a compensation undoes it.</p>`}
       ${cancelling ? html`<p><b>Its compensation stops too.</b></p>` : choice}

@@ -368,7 +368,7 @@ class FollowingPipelinesTest {
         try (Transaction open = east.client().begin()) {
             open.publish("calls/parcels", Event.ofType("other", "undecided"));
             west.awaitRows("calls/parcels", row -> row.lagRecords() > 0);
-            east.admin().pipelines().cancel("calls/fulfil", id);
+            east.admin().pipelines().abandon("calls/fulfil", id);
             west.awaitRows("calls/parcels", row -> row.lagRecords() > 1);
             assertThat(west.status("calls/orders", Probe.SOURCE_AND_PROGRESS))
                     .flatMap(MirrorRow::pipelines)

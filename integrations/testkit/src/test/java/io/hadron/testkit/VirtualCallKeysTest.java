@@ -136,7 +136,7 @@ class VirtualCallKeysTest extends LocalTest {
             admin.retry("m", middle);
             hadron.settle();
         }
-        admin.cancel("m", middle);
+        admin.abandon("m", middle);
         assertThat(state(id)).isEqualTo("PARKED");
 
         admin.retry("p", id);
@@ -160,7 +160,7 @@ class VirtualCallKeysTest extends LocalTest {
         answer("c", "undo", StageOutcome.retryLater("no answer"));
         String id = call("c");
         hadron.settle();
-        admin.cancelKey("c", "k", false);
+        admin.abandonKey("c", "k");
         assertThat(state(id)).isEqualTo("PARKED");
 
         assertThatThrownBy(() -> admin.retry("p", id))

@@ -43,7 +43,7 @@ class VirtualRemindersTest extends LocalTest {
         hadron.publish("in", Event.ofType("go", "{}").key("b"));
         hadron.settle();
         admin.pause("c");
-        admin.cancel("p", cancelled);
+        admin.abandon("p", cancelled);
         hadron.settle();
 
         hadron.admin()

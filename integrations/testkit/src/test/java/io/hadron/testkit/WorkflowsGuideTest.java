@@ -311,7 +311,7 @@ class WorkflowsGuideTest {
         hadron.admin()
                 .trim("shop/orders", Integer.parseInt(place[0]), Long.parseLong(place[1]) + 1);
         hadron.applyYaml(Files.readString(Path.of(EXAMPLE)).replace("order.approved", "order.ok"));
-        admin.cancel(PIPELINE, id);
+        admin.abandon(PIPELINE, id);
         admin.rerunLatest(PIPELINE, id, "approval");
         publish("order.ok", "a");
 

@@ -5,7 +5,7 @@ import io.hadron.client.admin.InstanceInfo;
 import java.util.List;
 import java.util.Set;
 
-/** Describes an instance just after {@code cancel --compensate}. */
+/** Describes an instance just after its cancellation. */
 final class Compensation {
 
     private Compensation() {}
@@ -44,13 +44,13 @@ final class Compensation {
         if (info.state().equals("WAITING")) {
             return "still waits at "
                     + at
-                    + ", which belongs to its compensation. To end it at once, cancel without --compensate.";
+                    + ", which belongs to its compensation. To end it at once, cancel with --abandon.";
         }
         return Stages.parked(info).isEmpty()
                 ? "stays open to compensate with " + at + "."
                 : "is parked at "
                         + at
-                        + ", which compensates: retry it, or cancel without --compensate.";
+                        + ", which compensates: retry it, or cancel with --abandon.";
     }
 
     private static String ended(InstanceInfo info) {

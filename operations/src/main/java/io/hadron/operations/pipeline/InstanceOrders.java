@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Retries, resolves, cancels and reruns the instances of the named pipeline. */
 public record InstanceOrders(Call call, String name) {
     private static final String UNFIT_RETRY =
-            "Apply a revision that fits, retry without --latest, or cancel and then rerun with --latest.";
+            "Apply a revision that fits, retry without --latest, or cancel with --abandon and then rerun with --latest.";
     private static final String UNFIT_RERUN = "Rerun from an earlier stage, or without --latest.";
 
     /**
@@ -67,7 +67,7 @@ public record InstanceOrders(Call call, String name) {
                     + show(id);
         }
         return latest
-                ? "To move it to the newest revision, cancel it, then rerun it with --latest from its open stage. See "
+                ? "To move it to the newest revision, cancel it with --abandon, then rerun it with --latest from its open stage. See "
                         + show(id)
                 : show(id);
     }
@@ -109,7 +109,7 @@ public record InstanceOrders(Call call, String name) {
     /**
      * Ends open instances.
      *
-     * @param compensate whether their onFailure stages run first
+     * @param compensate whether their onFailure stages run first; false = they are abandoned
      */
     public Report<CancelResult> cancel(InstanceChoice choice, boolean compensate) {
         return switch (choice) {
@@ -120,17 +120,17 @@ public record InstanceOrders(Call call, String name) {
                             id -> {
                                 cancelOne(id, compensate);
                                 if (compensate) {
-                                    call.say(name + " " + id + " " + compensation(id));
+                                    tellCompensation(id);
                                 }
                             });
             case InstanceChoice.Parked(String stage) ->
                     explained(
                             cancelled(
                                     parked(
-                                            "are compensating already",
+                                            "are compensating already, which only --abandon ends",
                                             compensate
-                                                    ? admin().compensateParked(name, stage)
-                                                    : admin().cancelParked(name, stage))),
+                                                    ? admin().cancelParked(name, stage)
+                                                    : admin().abandonParked(name, stage))),
                             compensate);
             case InstanceChoice.ParkedFor chosen ->
                     explained(cancelFor(chosen, compensate), compensate);
@@ -149,7 +149,7 @@ public record InstanceOrders(Call call, String name) {
                             + " --key KEY");
         }
         if (compensate && ids.size() == 1) {
-            call.say(name + " " + ids.getFirst() + " " + compensation(ids.getFirst()));
+            tellCompensation(ids.getFirst());
         }
         var result =
                 new CancelResult(
@@ -168,31 +168,33 @@ public record InstanceOrders(Call call, String name) {
 
     private void cancelOne(String id, boolean compensate) {
         if (compensate) {
-            admin().compensate(name, id);
-        } else {
             admin().cancel(name, id);
+        } else {
+            admin().abandon(name, id);
         }
     }
 
     private Report<CancelResult> explained(Report<CancelResult> report, boolean compensate) {
         return report.withNoteIf(
                 compensate && report.json().cancelled() > 0,
-                "Instances stay open until their running attempts and onFailure stages have ended. Where no such stage applies, nothing is compensated. See hadron pipeline instances "
+                "Instances with a compensation stay open until their running attempts and onFailure stages have ended. See hadron pipeline instances "
                         + name
                         + " --open");
     }
 
     /** Tells what has followed from the order. A failure to look must not hide its success. */
-    private String compensation(String id) {
-        InstanceDetails details;
+    private void tellCompensation(String id) {
+        String instance = name + " " + id + " ";
         try {
-            details = admin().details(name, id);
+            InstanceDetails details = admin().details(name, id);
+            if (details.info().cancelling()) {
+                call.say(instance + Compensation.progress(details) + " See " + show(id));
+            }
         } catch (HadronException.NotFound e) {
-            return "has ended, and its timeline is not kept.";
+            call.say(instance + "has ended, and its timeline is not kept.");
         } catch (HadronException e) {
-            return "has the order, but its state cannot be read: " + e.getMessage();
+            call.say(instance + "has the order, but its state cannot be read: " + e.getMessage());
         }
-        return Compensation.progress(details) + " See " + show(id);
     }
 
     /**
@@ -216,7 +218,7 @@ public record InstanceOrders(Call call, String name) {
                             + show(id));
         } else if (!done && mayBeParked(id, stage)) {
             call.say(
-                    "A rejected stage stays parked unless an onFailure stage takes over. Then retry it, or cancel the instance with --compensate. See "
+                    "A rejected stage stays parked unless an onFailure stage takes over. Then retry it, or cancel the instance. See "
                             + show(id));
         }
         return new ResolveResult(name, id, stage, index, done ? "done" : "rejected", !changed);

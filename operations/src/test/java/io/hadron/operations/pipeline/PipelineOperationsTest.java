@@ -79,7 +79,7 @@ class PipelineOperationsTest {
         assertThatThrownBy(() -> orders.retry(choice, true))
                 .extracting("advice")
                 .asString()
-                .contains("cancel it, then rerun");
+                .contains("cancel it with --abandon, then rerun");
         orders.cancel(choice, false);
         assertThatThrownBy(() -> orders.retry(choice, true))
                 .extracting("advice")

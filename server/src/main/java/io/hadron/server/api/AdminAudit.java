@@ -52,7 +52,8 @@ final class AdminAudit {
         return switch (order.getOrder()) {
             case ORDER_RETRY_LATEST -> "retry --latest";
             case ORDER_RERUN_LATEST -> "rerun --latest";
-            case ORDER_COMPENSATE -> "cancel --compensate";
+            case ORDER_CANCEL, ORDER_COMPENSATE ->
+                    order.getAbandon() ? "cancel --abandon" : "cancel";
             case ORDER_RESOLVE ->
                     "resolve "
                             + Names.quoted(order.getStage())
@@ -63,7 +64,6 @@ final class AdminAudit {
             case ORDER_RETRY,
                     ORDER_RERUN,
                     ORDER_REDRIVE,
-                    ORDER_CANCEL,
                     ORDER_PAUSE,
                     ORDER_RESUME,
                     ORDER_MISSING,

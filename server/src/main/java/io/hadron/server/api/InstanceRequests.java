@@ -76,14 +76,15 @@ record InstanceRequests(
     private void checkLevel(PipelineOrder order) throws RequestFailure {
         MetadataView view = lookup.metadata().get();
         switch (order) {
-            case ORDER_RETRY_LATEST, ORDER_RERUN_LATEST, ORDER_COMPENSATE ->
+            case ORDER_RETRY_LATEST, ORDER_RERUN_LATEST ->
                     SystemStreamCreator.requireLevel(
-                            view, "--latest and --compensate", FeatureLevel.WORKFLOWS);
+                            view, "orders with --latest", FeatureLevel.WORKFLOWS);
             case ORDER_RESOLVE, ORDER_REDRIVE ->
                     SystemStreamCreator.requireLevel(
                             view, "resolving and reopening instances", FeatureLevel.OUTCOMES);
             case ORDER_RETRY,
                     ORDER_CANCEL,
+                    ORDER_COMPENSATE,
                     ORDER_RERUN,
                     ORDER_PAUSE,
                     ORDER_RESUME,

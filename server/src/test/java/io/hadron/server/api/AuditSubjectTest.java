@@ -27,7 +27,7 @@ class AuditSubjectTest {
     @CsvSource({
         "ORDER_CANCEL, cancel",
         "ORDER_REDRIVE, redrive",
-        "ORDER_COMPENSATE, cancel --compensate",
+        "ORDER_COMPENSATE, cancel",
         "ORDER_RETRY_LATEST, retry --latest",
         "ORDER_RERUN_LATEST, rerun --latest"
     })
@@ -36,6 +36,17 @@ class AuditSubjectTest {
         assertThat(AdminAudit.order(request, MetadataState.genesis()))
                 .startsWith(command + ", ")
                 .endsWith(", offset 7");
+    }
+
+    @Test
+    void anAbandonIsToldFromACancel() {
+        var request =
+                PipelineOrderRequest.newBuilder()
+                        .setOrder(PipelineOrder.ORDER_CANCEL)
+                        .setAbandon(true)
+                        .build();
+        assertThat(AdminAudit.order(request, MetadataState.genesis()))
+                .startsWith("cancel --abandon, ");
     }
 
     @ParameterizedTest

@@ -95,7 +95,6 @@ class WorkflowPagesTest extends ActionPageTest {
             open("/pipelines/refunding/fulfil/0/2");
             action("Cancel instance").click();
             assertThat(page.getByLabel("to confirm")).isFocused();
-            page.getByLabel("Compensate").check();
             confirmByTyping("0/2");
             orders.awaitRow("unsent", "CANCELLED");
             orders.limitApproval("3d");
@@ -144,12 +143,11 @@ class WorkflowPagesTest extends ActionPageTest {
         action("Back").click();
 
         action("Cancel all").click();
-        page.getByLabel("Compensate").check();
         confirmByTyping("unfit/line");
         open("/pipelines/unfit/line/0/1");
         assertThat(verdict()).containsText("with compensation, which has not ended yet");
         assertThat(verdict()).containsText("The stage undo has no worker");
-        action("Cancel instance").click();
+        action("Abandon instance").click();
         assertThat(openDialog()).containsText("Its compensation stops too.");
     }
 }

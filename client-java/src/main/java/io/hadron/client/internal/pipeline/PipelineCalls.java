@@ -317,20 +317,26 @@ public final class PipelineCalls implements PipelineAdmin {
     }
 
     @Override
-    public void compensate(String pipeline, String id) {
-        order(head(pipeline), id, request(PipelineOrder.ORDER_COMPENSATE));
+    public void cancel(String pipeline, String id) {
+        order(head(pipeline), id, cancellation(true));
     }
 
     @Override
-    public void cancel(String pipeline, String id) {
-        order(head(pipeline), id, request(PipelineOrder.ORDER_CANCEL));
+    public void abandon(String pipeline, String id) {
+        order(head(pipeline), id, cancellation(false));
+    }
+
+    /** Both forms mean the same at every feature level, unlike a bare {@code ORDER_CANCEL}. */
+    private static PipelineOrderRequest.Builder cancellation(boolean compensate) {
+        return compensate
+                ? request(PipelineOrder.ORDER_COMPENSATE)
+                : request(PipelineOrder.ORDER_CANCEL).setAbandon(true);
     }
 
     @Override
     public List<String> cancelKey(String name, String key, boolean compensate) {
         PipelineHead pipeline = head(name);
-        PipelineOrder order =
-                compensate ? PipelineOrder.ORDER_COMPENSATE : PipelineOrder.ORDER_CANCEL;
+        PipelineOrderRequest.Builder order = cancellation(compensate);
         List<String> cancelled = new ArrayList<>();
         // The newest come first, so no instance that waits behind its key begins meanwhile.
         visit(
@@ -338,7 +344,7 @@ public final class PipelineCalls implements PipelineAdmin {
                 new InstanceFilter(false, true, "", Objects.requireNonNull(key), 0),
                 info -> {
                     if (hasKey(info, key)
-                            && one(pipeline, info.id()).orderUnlessEnded(request(order))) {
+                            && one(pipeline, info.id()).orderUnlessEnded(order.clone())) {
                         cancelled.add(info.id());
                     }
                     return true;
@@ -393,27 +399,29 @@ public final class PipelineCalls implements PipelineAdmin {
 
     @Override
     public long retryParked(String pipeline, String stage) {
-        return orderParked(PipelineOrder.ORDER_RETRY, pipeline, stage).getChanged();
+        return orderParked(request(PipelineOrder.ORDER_RETRY), pipeline, stage).getChanged();
     }
 
     @Override
     public Retried retryParkedLatest(String pipeline, String stage) {
-        PipelineOrderResponse sum = orderParked(PipelineOrder.ORDER_RETRY_LATEST, pipeline, stage);
+        PipelineOrderResponse sum =
+                orderParked(request(PipelineOrder.ORDER_RETRY_LATEST), pipeline, stage);
         return new Retried(sum.getChanged(), sum.getUnfit(), sum.getUnfitReason());
     }
 
     @Override
     public long cancelParked(String pipeline, String stage) {
-        return orderParked(PipelineOrder.ORDER_CANCEL, pipeline, stage).getChanged();
+        return orderParked(cancellation(true), pipeline, stage).getChanged();
     }
 
     @Override
-    public long compensateParked(String pipeline, String stage) {
-        return orderParked(PipelineOrder.ORDER_COMPENSATE, pipeline, stage).getChanged();
+    public long abandonParked(String pipeline, String stage) {
+        return orderParked(cancellation(false), pipeline, stage).getChanged();
     }
 
-    private PipelineOrderResponse orderParked(PipelineOrder order, String pipeline, String stage) {
-        return orderAll(pipeline, request(order).setAllParked(true).setStage(stage));
+    private PipelineOrderResponse orderParked(
+            PipelineOrderRequest.Builder order, String pipeline, String stage) {
+        return orderAll(pipeline, order.setAllParked(true).setStage(stage));
     }
 
     @Override

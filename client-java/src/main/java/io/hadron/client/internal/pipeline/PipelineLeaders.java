@@ -12,6 +12,7 @@ import io.hadron.proto.wire.InstancesRequest;
 import io.hadron.proto.wire.InstancesResponse;
 import io.hadron.proto.wire.PipelineFigures;
 import io.hadron.proto.wire.PipelineHead;
+import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.PipelineOrderResponse;
 import java.time.Duration;
@@ -110,8 +111,17 @@ final class PipelineLeaders {
                                 request.toBuilder()
                                         .setAt(PipelineCalls.at(pipeline, group))
                                         .build())
-                .exceptionally(failure -> {
-                    throw explained(Calls.errorOf(failure));
+                .exceptionallyCompose(failure -> {
+                    HadronException refusal = explained(Calls.errorOf(failure));
+                    if (request.getOrder() != PipelineOrder.ORDER_COMPENSATE
+                            || refusal.code() != ErrorCode.NOT_AVAILABLE_YET) {
+                        throw refusal;
+                    }
+                    // A cluster without workflows has nothing to compensate.
+                    return order(
+                            pipeline,
+                            partition,
+                            request.toBuilder().setOrder(PipelineOrder.ORDER_CANCEL).build());
                 });
     }
 

@@ -152,6 +152,12 @@ public final class InstanceView {
         return unpacked().canCompensate();
     }
 
+    /** Tells whether a stage, the caller or an open child could undo any work of the instance. */
+    public boolean mayBeUndone() {
+        return unpacked().mayBeUndone()
+                || unpacked().tasks().stream().anyMatch(StageRun::isCalling);
+    }
+
     /** Returns the events without a known id, if the instance waits for further ones. */
     public List<PayloadRef> unidentifiedEvents() {
         EventMailbox mailbox =

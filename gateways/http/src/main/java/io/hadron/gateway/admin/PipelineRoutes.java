@@ -56,8 +56,12 @@ final class PipelineRoutes {
             Param.text("from", "Only this stage and those after it.").orElse("");
     private static final Param<Boolean> LATEST =
             Param.flag("latest", "Use the newest revision of the pipeline.");
+    private static final Param<Boolean> ABANDON =
+            Param.flag("abandon", "End them and their children at once, and undo nothing.");
+
+    /** False cannot mean abandon: the Python client of 1.2 sends it with a plain cancel. */
     private static final Param<Boolean> COMPENSATE =
-            Param.flag("compensate", "Let running attempts end, then run the onFailure stages.");
+            Param.flag("compensate", "Has no effect. Only abandon leaves the compensation out.");
 
     private static final Param<String> STATE =
             Param.text(
@@ -110,9 +114,10 @@ final class PipelineRoutes {
                         .command("pipeline retry")
                         .params(INSTANCE.repeated(), PARKED, STAGE, REASON, LATEST)
                         .answers(RetryResult.class, PipelineRoutes::retry),
-                Route.post(PIPELINE + "/cancel", "End open instances. Their outputs stay.")
+                Route.post(PIPELINE + "/cancel", "Stop open instances, and compensate them.")
                         .command("pipeline cancel")
-                        .params(INSTANCE.repeated(), PARKED, STAGE, REASON, KEY, COMPENSATE)
+                        .params(INSTANCE.repeated(), PARKED, STAGE, REASON, KEY)
+                        .params(ABANDON, COMPENSATE)
                         .answers(CancelResult.class, PipelineRoutes::cancel),
                 ResolveRoute.route(),
                 RunRoute.route(),
@@ -188,17 +193,21 @@ final class PipelineRoutes {
     }
 
     private static HttpAnswer<CancelResult> cancel(Request request) {
+        boolean abandon = request.get(ABANDON);
+        if (abandon && request.get(COMPENSATE)) {
+            throw OperationFailure.usage(
+                    "abandon compensates nothing", "Leave out abandon or compensate.");
+        }
         String key = request.find(KEY);
         if (key == null) {
-            return HttpAnswer.report(
-                    orders(request).cancel(choice(request), request.get(COMPENSATE)));
+            return HttpAnswer.report(orders(request).cancel(choice(request), !abandon));
         }
         if (request.get(PARKED) || Stream.of(INSTANCE, STAGE, REASON).anyMatch(request::has)) {
             throw OperationFailure.usage(
                     "key chooses the instances by itself",
                     "Leave out instance, parked, stage and reason.");
         }
-        return HttpAnswer.report(orders(request).cancelKey(key, request.get(COMPENSATE)));
+        return HttpAnswer.report(orders(request).cancelKey(key, !abandon));
     }
 
     private static HttpAnswer<RerunResult> rerun(Request request) {

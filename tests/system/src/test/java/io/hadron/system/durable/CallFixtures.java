@@ -82,7 +82,7 @@ final class CallFixtures {
         return () -> {
             assertThat(key(work(child, "print", "a", LABEL))).isEqualTo(key);
             assertAnswered(parent, "a");
-            parent.admin().pipelines().cancel(parent.name, cancelled.getFirst());
+            parent.admin().pipelines().abandon(parent.name, cancelled.getFirst());
             await(child, cancelled.getLast(), "CANCELLED");
             assertChildren(child, 2);
             return Fate.KEPT;

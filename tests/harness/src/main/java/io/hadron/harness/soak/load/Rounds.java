@@ -147,7 +147,7 @@ final class Rounds implements Load {
     private boolean cancelLoops() {
         endless.forEach((plan, instance) -> {
             if (ripe.contains(plan)) {
-                site.client().admin().pipelines().cancel(LOOP, instance);
+                site.client().admin().pipelines().abandon(LOOP, instance);
                 checker.cancelled(plan);
                 endless.remove(plan);
             }
