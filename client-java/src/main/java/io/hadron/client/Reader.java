@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * may poll one reader.
  *
  * <p>Records of one partition come in offset order and without repeats, even after a reconnect.
+ * Records for one group or pipeline are skipped; see {@link ReaderBuilder#withAddressed}.
  */
 public interface Reader extends AutoCloseable, Iterable<Message> {
     /**

@@ -72,6 +72,15 @@ public interface ReaderBuilder {
     }
 
     /**
+     * Sets whether the reader also gets the records that are for one group or pipeline: calls,
+     * answers, and redriven records. {@link Message#addressee} marks them. Use it to inspect a
+     * stream, not to process it. Default: from feature level 20 on, the reader skips them.
+     */
+    default ReaderBuilder withAddressed(boolean wanted) {
+        throw new UnsupportedOperationException("this reader does not know addressed records");
+    }
+
+    /**
      * Opens the reader.
      *
      * @throws HadronException.NotFound if the stream does not exist

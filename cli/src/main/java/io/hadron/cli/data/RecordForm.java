@@ -112,6 +112,7 @@ public final class RecordForm {
                 + "/"
                 + row.offset()
                 + (row.attempt() > 1 ? " attempt " + row.attempt() : "")
+                + (row.addressee() == null ? "" : " only for " + row.addressee())
                 + "  "
                 + (key == null ? "" : key + "  ")
                 + shownValue(row.contents())

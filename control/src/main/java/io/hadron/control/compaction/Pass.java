@@ -4,6 +4,7 @@ import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.log.StoredState;
 import io.hadron.control.session.Payload;
+import io.hadron.control.stream.RecordAudience;
 import io.hadron.control.stream.StoredTables;
 import io.hadron.core.compaction.CleanPart;
 import io.hadron.core.compaction.KeyMap;
@@ -39,6 +40,7 @@ final class Pass {
     private final Store store;
     private final Payload memory;
     private final NewestOffsets newest;
+    private final RecordAudience readers;
     private final LogScan scan;
     private final int mostBatchBytes;
     private PassPlan plan;
@@ -51,6 +53,7 @@ final class Pass {
         this.plan = plan;
         this.log = replica.partition.log();
         this.store = log.shard().store();
+        this.readers = RecordAudience.ofReaders(replica.partition);
         this.mostBatchBytes = Math.clamp(log.sizes().heapBytes() / HEAP_SHARE, 1, 1 << 30);
         int mapBytes = KeyMap.bytesFor(plan.end() - plan.mapFrom(), cleaner.sizes().mapBytes());
         int stepBytes = cleaner.sizes().stepBytes();
@@ -122,7 +125,8 @@ final class Pass {
             reader.open(batch, plan.mapFrom(), plan.end());
             while (reader.next()) {
                 RecordView record = reader.record();
-                if (record.hasKey() && !newest.add(record)) {
+                // A record for one addressee must not replace the value that all others see.
+                if (record.hasKey() && readers.takes(batch, record) && !newest.add(record)) {
                     startSweep(record.offset());
                     return;
                 }

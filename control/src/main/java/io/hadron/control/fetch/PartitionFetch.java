@@ -4,6 +4,7 @@ import io.hadron.control.log.ReadResult;
 import io.hadron.control.session.Payload;
 import io.hadron.control.session.Reply;
 import io.hadron.control.shard.StoredBatch;
+import io.hadron.control.stream.AddressedRecords;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.KafkaOffsets;
 import io.hadron.control.stream.PartitionReader;
@@ -19,11 +20,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the visible batches of one partition for a {@link MultiPartitionFetch}. Control batches,
- * dropped batches and emptied batches are left out. Shard thread only, except {@link #answer}.
+ * dropped batches, emptied batches and {@link AddressedRecords} are left out. Shard thread only,
+ * except {@link #answer}.
  */
 final class PartitionFetch implements PartitionReader {
     /** A tiny limit must not cost one read for each hidden batch. */
     private static final int LEAST_READ = 4 << 10;
+
+    /** Addressed records must be read to be skipped. A long run of them takes several fetches. */
+    private static final int MOST_SKIPPED_BYTES = 1 << 20;
 
     @FunctionalInterface
     interface ReadEnd {
@@ -46,6 +51,7 @@ final class PartitionFetch implements PartitionReader {
     private long term;
     private long position;
     private int bytes;
+    private long skippedBytes;
     private boolean waits;
     private boolean usesTier;
     private @Nullable Failure failure;
@@ -168,7 +174,8 @@ final class PartitionFetch implements PartitionReader {
     void read(int maxBytes, boolean whole, ReadEnd then) {
         long end = offsets.end(committedOnly);
         Consumer<ReadResult> taker =
-                result -> {
+                stored -> {
+                    ReadResult result = skipAddressed(stored);
                     int before = bytes;
                     // A local trim may have sent the read to the tier. The next seek waits for it.
                     boolean usable =
@@ -177,7 +184,7 @@ final class PartitionFetch implements PartitionReader {
                                     && check(offsets.failureOf(result, position));
                     boolean cut = false;
                     if (result instanceof ReadResult.Batches(List<StoredBatch> found)) {
-                        cut = usable && take(found, end, maxBytes, whole);
+                        cut = usable && (take(found, end, maxBytes, whole) || skippedEnough(end));
                         found.forEach(batch -> batch.payload().release());
                     }
                     task.found(bytes - before);
@@ -188,6 +195,17 @@ final class PartitionFetch implements PartitionReader {
         } else {
             source = ahead.read(partition, position, end, Math.max(maxBytes, LEAST_READ), taker);
         }
+    }
+
+    private ReadResult skipAddressed(ReadResult stored) {
+        long storedBytes = StoredBatch.bytes(FetchReadAhead.batchesOf(stored));
+        ReadResult shown = AddressedRecords.skip(partition, stored);
+        skippedBytes += storedBytes - StoredBatch.bytes(FetchReadAhead.batchesOf(shown));
+        return shown;
+    }
+
+    private boolean skippedEnough(long end) {
+        return skippedBytes >= MOST_SKIPPED_BYTES && position < end;
     }
 
     /** Returns true if the limit keeps further batches out. */
@@ -241,9 +259,9 @@ final class PartitionFetch implements PartitionReader {
             long end = offsets.end(committedOnly);
             boolean atEnd = isAtEnd(end);
             // A reader that began anew each time might never get through many hidden offsets in the
-            // tier.
+            // tier, or through many addressed records.
             boolean passes =
-                    (atEnd || (usesTier && isEmpty()))
+                    (atEnd || (usesTier && isEmpty()) || skippedBytes > 0)
                             && (position > shownEnd() || lacksLastRecord());
             if (!atEnd) {
                 expectNext(end, passes);

@@ -5,9 +5,11 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Feed;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.share.Team;
+import io.hadron.control.stream.AddressedRecords;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.PartitionReader;
 import io.hadron.control.stream.ReadRules;
+import io.hadron.control.stream.RecordAudience;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.VisibleRecords;
 import io.hadron.core.cluster.planner.SystemStreams;
@@ -43,6 +45,7 @@ public final class ReaderPushChannel implements PartitionReader {
     private boolean waitingForSocket;
     private boolean closed;
     private boolean skipsUndecided;
+    private boolean withAddressed;
     private boolean noticeQueued;
     private long noticedAt = -1;
     private @Nullable Long originBefore;
@@ -72,6 +75,12 @@ public final class ReaderPushChannel implements PartitionReader {
         return this;
     }
 
+    /** Sets whether the reader also gets the records that are for one group or pipeline. */
+    public ReaderPushChannel withAddressed(boolean wanted) {
+        withAddressed = wanted;
+        return this;
+    }
+
     /** Sets the origin that the reader has seen just before its start; null = any. */
     public ReaderPushChannel after(@Nullable Long origin) {
         originBefore = origin;
@@ -91,12 +100,15 @@ public final class ReaderPushChannel implements PartitionReader {
             failed(Failures.outOfRange(next, low, end));
             return;
         }
+        List<String> names =
+                withAddressed ? RecordAudience.ofReaders(partition).streams() : List.of();
         feed.opened(
                 ReadOpened.newBuilder()
                         .setOffset(next)
                         .setOriginBefore(partition.originAt(next - 1))
                         .setLowMark(low)
                         .setCommittedEnd(end)
+                        .addAllStreamNames(names)
                         .build());
         pump();
     }
@@ -227,8 +239,9 @@ public final class ReaderPushChannel implements PartitionReader {
         pump();
     }
 
-    private void push(ReadResult result) {
+    private void push(ReadResult stored) {
         reading = false;
+        ReadResult result = withAddressed ? stored : AddressedRecords.skip(partition, stored);
         switch (result) {
             case ReadResult.Batches found when found.batches().isEmpty() -> pause();
             case ReadResult.Batches found -> push(found.batches());

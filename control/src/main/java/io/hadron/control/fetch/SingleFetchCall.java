@@ -7,6 +7,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.shard.ShardTimer;
 import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.share.Team;
+import io.hadron.control.stream.AddressedRecords;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.PartitionReader;
 import io.hadron.control.stream.ReadRules;
@@ -101,7 +102,9 @@ public final class SingleFetchCall implements PartitionReader {
         partition.visible().read(request.getOffset(), maxBytes, team, this::answer);
     }
 
-    private void answer(ReadResult result) {
+    private void answer(ReadResult stored) {
+        ReadResult result =
+                request.getWithAddressed() ? stored : AddressedRecords.skip(partition, stored);
         switch (result) {
             case ReadResult.Batches found when !partition.isServing() -> {
                 // The term ended during the disk read, so this node no longer knows the current low

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The {@link CallHeader} is {@code addressee/kind/sender/partition/offset}, and a caller adds
  * {@code /stage/item/id/tenant/renewals}. A call has the key, the value and the headers of the
- * child's event. Its type is moved aside, so that plain readers of the stream do not take it for
- * that event. The value of an answer is its {@link NoticeBody}, followed by the records of the
+ * child's event. Its type is moved aside, so that readers who get addressed records do not take it
+ * for that event. The value of an answer is its {@link NoticeBody}, followed by the records of the
  * results.
  */
 final class CallRecords {

@@ -7,9 +7,8 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.TypePattern;
 import io.hadron.proto.batch.BatchView;
-import io.hadron.proto.batch.CallHeader;
+import io.hadron.proto.batch.RecordAddress;
 import io.hadron.proto.batch.RecordView;
-import io.hadron.proto.batch.RedriveAddress;
 import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.batch.UnwrappedRecord;
 import java.nio.ByteBuffer;
@@ -18,9 +17,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which records of a stream are for one group or pipeline.
+ * Tells which records of a stream are for one group or pipeline, or for plain readers.
  *
- * @param reader {@code Group/name} or {@code Pipeline/name}
+ * @param reader {@code Group/name} or {@code Pipeline/name}; empty for plain readers
  * @param streams the stream's full name, and that of its source; none = a redriven record is for
  *     all, as below feature level 19
  * @param types empty = all
@@ -28,6 +27,11 @@ import org.jspecify.annotations.Nullable;
 public record RecordAudience(String reader, List<String> streams, List<TypePattern> types) {
     /** Takes every record. */
     public static final RecordAudience ANY = new RecordAudience("", List.of(), List.of());
+
+    /** Returns the audience that takes only the records without an addressee. */
+    public static RecordAudience ofReaders(ReadablePartition partition) {
+        return of(partition, "", List.of());
+    }
 
     /** Returns the audience of a group, which takes all records if it is deleted. */
     public static RecordAudience ofGroup(ReadablePartition partition, ObjectId id) {
@@ -76,17 +80,7 @@ public record RecordAudience(String reader, List<String> streams, List<TypePatte
 
     /** Returns the only reader of a redriven record, a call or an answer; otherwise null. */
     public @Nullable String addressee(BatchView batch, RecordView record) {
-        String call = CallHeader.read(batch, record);
-        if (call != null) {
-            return "Pipeline/" + CallHeader.addressee(call);
-        }
-        for (int i = 0; batch.hasDelays() && i < streams.size(); i++) {
-            String addressee = RedriveAddress.readerOf(record, streams.get(i));
-            if (addressee != null) {
-                return addressee;
-            }
-        }
-        return null;
+        return RecordAddress.of(batch, record, streams);
     }
 
     private boolean hasType(RecordView record) {

@@ -60,6 +60,16 @@ class CleanerTest {
         assertThat(trio.node(1).cleaner.passes()).as("passes over a clean log").isEqualTo(passes);
     }
 
+    @Test
+    void aRecordForOneAddresseeReplacesNoValue() {
+        client.publish("a=1");
+        client.publish("a=2");
+        client.call("a=private");
+        client.publish("b=1");
+        trio.pass(A_PASS);
+        assertAllHold("2 a=2", "3 a=private", "4 b=1");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void aReplicaThatWasAwayRevivesNoKey(int nextLeader) {

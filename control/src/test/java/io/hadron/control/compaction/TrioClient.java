@@ -15,6 +15,7 @@ import io.hadron.proto.batch.BatchBuilder;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.batch.CallHeader;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.batch.RecordHeader;
@@ -58,6 +59,12 @@ record TrioClient(Trio trio) {
                 record);
     }
 
+    /** Appends a record as a pipeline does that calls another one. */
+    long call(String record) {
+        var pipelines = new ProducerStamp((1L << 62) | (1L << 31), (short) 0, 0);
+        return append(builder -> builder.build(pipelines, Compression.NONE), record + "=child/");
+    }
+
     long intent(int transaction, String... records) {
         return append(
                 builder -> builder.buildIntent(TransactionIds.first(0) + transaction), records);
@@ -91,12 +98,7 @@ record TrioClient(Trio trio) {
                                     trio.timestampMs,
                                     parts[0].isEmpty() ? null : parts[0].getBytes(UTF_8),
                                     parts.length == 1 ? null : parts[1].getBytes(UTF_8),
-                                    trio.leader().ids() == null
-                                            ? List.of()
-                                            : List.of(
-                                                    new RecordHeader(
-                                                            ReservedHeaders.ID,
-                                                            parts[0].getBytes(UTF_8)))))
+                                    headersOf(parts)))
                     .isTrue();
         }
         ByteBuffer bytes = build.apply(builder);
@@ -130,6 +132,15 @@ record TrioClient(Trio trio) {
                                 info, new HeapPayload(bytes), level, 1_000, answer, () -> {}));
         trio.settle();
         return offsets.getFirst();
+    }
+
+    private List<RecordHeader> headersOf(String[] parts) {
+        if (parts.length > 2) {
+            return List.of(new RecordHeader(CallHeader.NAME, parts[2].getBytes(UTF_8)));
+        }
+        return trio.leader().ids() == null
+                ? List.of()
+                : List.of(new RecordHeader(ReservedHeaders.ID, parts[0].getBytes(UTF_8)));
     }
 
     /** Reads as clients do, so that a cached batch would show. */

@@ -16,7 +16,7 @@ import { DownloadMessages } from './download.js';
 import { FeedStatus, OlderMessages } from './feed-status.js';
 import { MessageFeed } from './feed.js';
 import { clearFilter, FilterBar, useFilter } from './filters.js';
-import { placeOf, PREVIEW, recordsRoute } from './message.js';
+import { ADDRESSED, placeOf, PREVIEW, recordsRoute } from './message.js';
 
 /** @import { Message } from './message.js' */
 
@@ -53,7 +53,7 @@ export function MessageBrowser({ stream, partitions, readOnly }) {
   useLayoutEffect(() => feed.setFollowing(following), [feed, following]);
   const events = useEvents(
     following && newer ? recordsRoute(stream) : null,
-    { ...filter, from: null, cursor: newer, ...PREVIEW },
+    { ...filter, from: null, cursor: newer, ...PREVIEW, ...ADDRESSED },
     (json, id) => feed.receive(json, id),
   );
 

@@ -3,7 +3,7 @@ import { request } from '../../kit/api.js';
 import { saveFile } from '../../kit/download.js';
 import { bytes, plural } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
-import { recordsRoute } from './message.js';
+import { ADDRESSED, recordsRoute } from './message.js';
 
 /**
  * @typedef {{stream: string, filter: import('./filters.js').Filter, partitions: number}} Choice
@@ -24,7 +24,7 @@ export function DownloadMessages(props) {
   const all = Object.keys(filter).length ? 'all matches' : 'all messages';
   return html`
     <${Action} label="Download" icon="download" title="Download ${all} of ${stream}" confirm="Download ${all}"
-      request=${{ method: 'GET', path: recordsRoute(stream), query: { ...query, count: PAGE } }}
+      request=${{ method: 'GET', path: recordsRoute(stream), query: { ...query, ...ADDRESSED, count: PAGE } }}
       command=${['peek', stream, ...flags, '--count=1000000000', '-o', 'ndjson']}
       run=${download.bind(null, props)}
       done=${(/** @type {string} */ saved) => `Downloaded ${saved}`}>
@@ -45,7 +45,7 @@ async function download({ stream, filter, partitions }, progress, signal) {
     let cursor = '';
     do {
       progress(`Read ${plural(saved, 'message')}, ${bytes(size)}`);
-      const query = { from: 'first', ...filter, partition, count: PAGE, cursor };
+      const query = { from: 'first', ...filter, ...ADDRESSED, partition, count: PAGE, cursor };
       const response = await request('GET', recordsRoute(stream), { query, signal });
       /** @type {unknown[]} */
       const messages = await response.json();

@@ -22,7 +22,8 @@ export function draftOf(message) {
   return {
     key: { value: message.key, encoding: message.keyEncoding },
     value: { value: message.value, encoding: message.valueEncoding },
-    headers: listHeaders(message),
+    // With the address of a redrive, the copy would reach only one group.
+    headers: listHeaders(message).filter(({ name }) => name !== 'hadron-redriven-for'),
   };
 }
 

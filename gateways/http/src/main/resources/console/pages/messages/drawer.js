@@ -82,6 +82,7 @@ function MessageFacts({ message }) {
       ['Time', html`
         <${Time} value=${timestamp} millis /> <span class="muted">· <${Ago} value=${timestamp} /></span>`],
       type && ['Event type', html`<${Text} mono value=${type} />`],
+      message.addressee && ['Only for', html`<${Text} mono value=${message.addressee} />`],
       due > 0 && ['Delayed until', html`<${Time} value=${due} />`],
       maker && ['Written by', html`
         <a href=${objectHref('Pipeline', `${maker.name}/${maker.place}`)}>${maker.name} ${maker.place}</a>`],

@@ -1,6 +1,6 @@
 import { asApiError, request } from '../../kit/api.js';
 import { Store } from '../../kit/store.js';
-import { placeOf, PREVIEW, recordsRoute } from './message.js';
+import { ADDRESSED, placeOf, PREVIEW, recordsRoute } from './message.js';
 
 /**
  * @import { ApiError, Query } from '../../kit/api.js'
@@ -143,7 +143,7 @@ export class MessageFeed {
       let missing = wanted;
       for (let first = fromNewest; first || (missing > 0 && this.state.value.older); first = false) {
         const cursor = first ? '' : this.state.value.older;
-        const query = { last: Math.min(missing, 10 * PAGE), ...PREVIEW, cursor, ...this.#filter };
+        const query = { last: Math.min(missing, 10 * PAGE), ...PREVIEW, ...ADDRESSED, cursor, ...this.#filter };
         const response = await request('GET', this.#route, { query, signal });
         /** @type {Message[]} */
         const found = await response.json();

@@ -17,6 +17,9 @@ import { InlineValue, ValueView } from '../../kit/value-view.js';
 /** Lists ask for the start of each value. */
 export const PREVIEW = { preview: 2048, decode: true };
 
+/** The console also shows the messages that are for one group or pipeline, which readers skip. */
+export const ADDRESSED = { addressed: true };
+
 /** @param {{partition: number, offset: number}} message */
 export function placeOf({ partition, offset }) {
   return `${partition}/${offset}`;
@@ -39,7 +42,7 @@ export async function readMessage(stream, place, signal, decode = true) {
   if (!/^\d+\/\d+$/.test(place)) throw new Error(`${place} names no message; write PARTITION/OFFSET, as in 0/42`);
   const [partition, from] = place.split('/').map(Number);
   /** @type {Message[]} */
-  const found = await get(recordsRoute(stream), { partition, from, count: 1, decode }, signal);
+  const found = await get(recordsRoute(stream), { partition, from, count: 1, decode, ...ADDRESSED }, signal);
   const message = found.find(({ offset }) => offset === from) ?? null;
   if (!message?.keySchema && !message?.valueSchema) return message;
   const stored = await readMessage(stream, place, signal, false);
@@ -74,6 +77,10 @@ export const VALUE_COLUMN = {
     : message.value === null && message.key !== null && !lastHeader(message, 'hadron-dl-truncated')
       ? html`<span class="muted">tombstone</span>`
       : html`
+        ${message.addressee && html`
+          <span class="value-tag" title="Readers and other groups skip this message">
+            only for <${Text} value=${message.addressee} max=${40} />
+          </span>`}
         ${message.valueSchema?.error && html`
           <span class="value-tag" title=${message.valueSchema.error}>not decoded</span>`}
         <${InlineValue} value=${message.value} encoding=${message.valueEncoding} />`,

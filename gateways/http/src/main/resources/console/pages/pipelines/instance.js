@@ -33,7 +33,8 @@ const rootOf = (values) => values.data?.values.find(({ name }) => name === ROOT)
 function EventValue({ input, id }) {
   const [partition, from] = id.split('/');
   const hidden = missingRight([need('consume', input)]);
-  const loaded = usePoll(hidden ? null : `/streams/${input}/records`, { partition, from, count: 1 }, { everyMs: 0 });
+  const query = { partition, from, count: 1, addressed: true };
+  const loaded = usePoll(hidden ? null : `/streams/${input}/records`, query, { everyMs: 0 });
   if (hidden) return html`<p class="muted">The event and the reasons are hidden. ${hidden}</p>`;
   return html`
     <${Await} of=${loaded}>

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the present records of a stream without consuming them. It returns messages, since a caller
- * may want their bytes; {@link RecordJson} converts them.
+ * Reads the present records of a stream without consuming them, also those for one addressee. It
+ * returns messages, since a caller may want their bytes; {@link RecordJson} converts them.
  */
 public final class Peek {
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -108,6 +108,7 @@ public final class Peek {
         return call.client()
                 .reader(stream)
                 .from(start)
+                .withAddressed(true)
                 .skipUndecided((id, _, offset, records) -> {
                     if (offset < end) {
                         undecided.merge(id, (int) Math.min(records, end - offset), Integer::sum);

@@ -25,6 +25,7 @@ public final class RecordFilter implements Predicate<Message> {
     private final long beforeOffset;
     private @Nullable RecordDecoder decoder;
     private boolean showsDecoded;
+    private boolean showsAddressed;
     private long undecoded;
     private String firstCause = "";
 
@@ -57,6 +58,20 @@ public final class RecordFilter implements Predicate<Message> {
         contains = plain.contains;
         beforeMs = plain.beforeMs;
         beforeOffset = plain.beforeOffset;
+        decoder = plain.decoder;
+        showsDecoded = plain.showsDecoded;
+        showsAddressed = plain.showsAddressed;
+    }
+
+    /** Returns a filter that says whether to read the records for one group or pipeline too. */
+    public RecordFilter withAddressed(boolean shows) {
+        RecordFilter filter = new RecordFilter(this);
+        filter.showsAddressed = shows;
+        return filter;
+    }
+
+    public boolean showsAddressed() {
+        return showsAddressed;
     }
 
     /**

@@ -99,6 +99,7 @@ public final class Follower implements AutoCloseable {
                         .streamId(history.id())
                         .originsBefore(seen)
                         .offsets(starts)
+                        .withAddressed(selection.filter().showsAddressed())
                         .bufferBytes(BUFFER_BYTES)
                         .memory(memory);
         if (!readsAll) {

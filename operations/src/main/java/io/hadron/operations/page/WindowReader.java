@@ -115,6 +115,7 @@ final class WindowReader implements AutoCloseable {
                 .streamId(source.streamId())
                 .partitions(window.partition())
                 .from(StartAt.offset(position))
+                .withAddressed(source.selection().filter().showsAddressed())
                 .bufferBytes(bufferBytes)
                 .memory(source.effort().memory())
                 .skipUndecided((_, _, offset, records) -> holes.put(offset, offset + records))

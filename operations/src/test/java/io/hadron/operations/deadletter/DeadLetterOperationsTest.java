@@ -6,8 +6,10 @@ import static io.hadron.operations.LocalCall.ORDERS;
 import static io.hadron.operations.LocalCall.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.client.Message;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.LocalCall;
+import io.hadron.operations.data.Peek;
 import io.hadron.operations.group.NextMessage;
 import io.hadron.operations.group.Verdict;
 import java.util.ArrayList;
@@ -52,7 +54,8 @@ class DeadLetterOperationsTest {
                                 .json()
                                 .redriven())
                 .isZero();
-        assertThat(valuesOf(call.client().outputs(ORDERS))).containsExactly("a", "a");
+        List<Message> stored = new Peek(call, ORDERS, null).newest(10);
+        assertThat(valuesOf(stored)).containsExactly("a", "a");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.hadron.client.HadronException;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.LocalCall;
+import io.hadron.operations.data.Peek;
 import io.hadron.testkit.LocalHadron;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -77,7 +78,7 @@ class DeadLetterRightsTest {
 
             assertThatThrownBy(() -> redrive(reader))
                     .hasMessageContainingAll("right publish on Stream/default/orders", "FORBIDDEN");
-            assertThat(hadron.outputs("orders")).hasSize(1);
+            assertThat(new Peek(new Limited(hadron), "default/orders", null).newest(10)).hasSize(1);
             assertThat(hadron.outputs("wages")).isEmpty();
         }
     }

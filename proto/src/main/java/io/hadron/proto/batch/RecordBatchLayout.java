@@ -78,8 +78,8 @@ public final class RecordBatchLayout {
     public static final int CONTROL_FLAG = 0x20;
 
     /**
-     * Some records have the header {@link ReservedHeaders#DELIVER_AT} or {@link
-     * RedriveAddress#HEADER}. Without this flag, brokers look for neither.
+     * Some records have the header {@link ReservedHeaders#DELIVER_AT}, {@link
+     * RedriveAddress#HEADER} or {@link CallHeader#NAME}. Without this flag, brokers look for none.
      */
     public static final int DELAYS_FLAG = 0x80;
 

@@ -122,6 +122,7 @@ public record ReadRequests(PartitionLookup lookup) {
                                     reader.open(
                                             new ReaderPushChannel(partition, feed, from, credit)
                                                     .after(origin)
+                                                    .withAddressed(header.getWithAddressed())
                                                     .skipsUndecided(header.getSkipUndecided()));
                     Team team = new ReadRules(partition).teamOf(feed.caller());
                     new ReadRules(partition)

@@ -62,7 +62,8 @@ abstract class OrdersTest extends BrowserTest {
 
     List<Message> stored() {
         List<Message> messages = new ArrayList<>();
-        try (Reader reader = node().client().reader(orders).from(StartAt.first()).open()) {
+        try (Reader reader =
+                node().client().reader(orders).from(StartAt.first()).withAddressed(true).open()) {
             while (!reader.caughtUp()) {
                 Message message = reader.poll(Duration.ofMillis(20));
                 if (message != null) {

@@ -6,6 +6,7 @@ import io.hadron.proto.batch.BatchProblem;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
+import io.hadron.proto.batch.RecordAddress;
 import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.proto.batch.RecordView;
 import java.nio.ByteBuffer;
@@ -69,6 +70,11 @@ final class HeldBatch {
 
     int leaderEpoch() {
         return view.leaderEpoch();
+    }
+
+    /** See {@link RecordAddress#of}. */
+    @Nullable String addresseeOf(RecordView record, List<String> streamNames) {
+        return RecordAddress.of(view, record, streamNames);
     }
 
     /**

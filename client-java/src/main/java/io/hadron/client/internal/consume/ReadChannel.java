@@ -88,7 +88,8 @@ final class ReadChannel extends PartitionChannel<ReadSession> {
                         .setGroup(route.group())
                         .setStart(Starts.wire(from))
                         .setCreditBytes(creditBytes)
-                        .setSkipUndecided(owner.skipsUndecided());
+                        .setSkipUndecided(owner.skipsUndecided())
+                        .setWithAddressed(owner.withAddressed());
         if (resumes) {
             request.setOriginBefore(place.originBefore());
         } else if (originBefore != null) {
@@ -98,6 +99,7 @@ final class ReadChannel extends PartitionChannel<ReadSession> {
                 frame -> {
                     ReadOpened opened = frame.header(ReadOpened.parser());
                     group = route.group();
+                    next.setStreamNames(opened.getStreamNamesList());
                     inbox().opened(index, opened);
                 };
         Consumer<HadronException> refused =

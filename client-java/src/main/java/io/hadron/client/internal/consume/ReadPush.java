@@ -140,12 +140,15 @@ final class ReadPush {
         if (record == null) {
             throw new IllegalStateException("no record is left");
         }
+        HeldBatch batch = batches.getFirst();
+        List<String> names = session.streamNames();
+        String addressee = names.isEmpty() ? null : batch.addresseeOf(record, names);
+        long origin = originAt(record.offset());
         ReceivedMessage message =
-                new ReceivedMessage(
-                        session.source(),
-                        batches.getFirst().leaderEpoch(),
-                        originAt(record.offset()),
-                        record);
+                addressee == null
+                        ? new ReceivedMessage(session.source(), batch.leaderEpoch(), origin, record)
+                        : new AddressedMessage(
+                                session.source(), batch.leaderEpoch(), origin, record, addressee);
         nextOffset = message.offset() + 1;
         next = null;
         return message;

@@ -35,6 +35,7 @@ public final class ReadRequest implements ReaderBuilder {
     private long streamId;
     private @Nullable ReadMemory memory;
     private @Nullable UndecidedListener skipped;
+    private boolean withAddressed;
 
     /**
      * Creates a request without settings.
@@ -105,6 +106,12 @@ public final class ReadRequest implements ReaderBuilder {
     }
 
     @Override
+    public ReaderBuilder withAddressed(boolean wanted) {
+        withAddressed = wanted;
+        return this;
+    }
+
+    @Override
     public Reader open() {
         lane.refuseOnClientThread("opening a reader");
         StreamInfo info =
@@ -135,7 +142,8 @@ public final class ReadRequest implements ReaderBuilder {
                                 streamId,
                                 bufferBytes,
                                 memory,
-                                skipped),
+                                skipped,
+                                withAddressed),
                         wanted,
                         partitions.length == 0,
                         closed -> register.accept(closed, false));

@@ -30,6 +30,7 @@ final class ReadSession implements PartitionChannel.LeaderSession {
     private ReadAccount.@Nullable Loan arriving;
     private boolean channelClosed;
     private volatile boolean open = true;
+    private volatile List<String> streamNames = List.of();
 
     ReadSession(ReadChannel owner, Connection connection) {
         this.owner = owner;
@@ -39,6 +40,15 @@ final class ReadSession implements PartitionChannel.LeaderSession {
     @Override
     public void channel(long id) {
         channel = id;
+    }
+
+    void setStreamNames(List<String> names) {
+        streamNames = List.copyOf(names);
+    }
+
+    /** The stream's names in addresses; none = the reader marks no record. Any thread. */
+    List<String> streamNames() {
+        return streamNames;
     }
 
     /** Any thread. */

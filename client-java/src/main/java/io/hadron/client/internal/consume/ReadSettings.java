@@ -18,4 +18,5 @@ record ReadSettings(
         long streamId,
         int bufferBytes,
         @Nullable ReadMemory memory,
-        @Nullable UndecidedListener skipped) {}
+        @Nullable UndecidedListener skipped,
+        boolean withAddressed) {}

@@ -132,6 +132,10 @@ final class StreamReader implements Reader, PartitionChannel.Owner, LostOffsets 
         return settings.skipped() != null;
     }
 
+    boolean withAddressed() {
+        return settings.withAddressed();
+    }
+
     /** Reports that a partition has met an open transaction. */
     void undecided(int partition, io.hadron.proto.wire.ReadPush push) {
         String id = TransactionIds.text(push.getTransaction());

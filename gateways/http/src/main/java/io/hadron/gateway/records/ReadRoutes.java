@@ -69,6 +69,10 @@ public final class ReadRoutes {
     private static final Param<Integer> PREVIEW =
             Param.integer(
                     "preview", 1, 1 << 16, "Cuts key, value and header values to this many bytes.");
+    private static final Param<Boolean> ADDRESSED =
+            Param.flag(
+                    "addressed",
+                    "Also returns calls, answers, and records that were redriven for one group, each with its addressee.");
     public static final Param<Boolean> JSON_VALUES =
             Param.flag(
                     "jsonValues", "Embeds JSON values of up to 128 KiB instead of quoting them.");
@@ -106,6 +110,7 @@ public final class ReadRoutes {
                                 CONTAINS,
                                 CURSOR,
                                 PREVIEW,
+                                ADDRESSED,
                                 JSON_VALUES,
                                 Decoders.DECODE)
                         .alsoAnswers(EVENTS)
@@ -152,8 +157,10 @@ public final class ReadRoutes {
                 Objects.requireNonNullElse(
                         Starts.checked(request, "--from", request.find(FROM), stream), otherwise),
                 cursor.isEmpty() || cursor.equals(NO_CURSOR) ? null : Cursor.parse(cursor),
-                filter.decoding(
-                        decoders.open(request, stream, memory), request.get(Decoders.DECODE)),
+                filter.withAddressed(request.get(ADDRESSED))
+                        .decoding(
+                                decoders.open(request, stream, memory),
+                                request.get(Decoders.DECODE)),
                 Objects.requireNonNullElse(request.find(PREVIEW), RecordCopy.WHOLE));
     }
 

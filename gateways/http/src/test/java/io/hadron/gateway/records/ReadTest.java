@@ -2,6 +2,7 @@ package io.hadron.gateway.records;
 
 import static io.hadron.gateway.records.TestStream.event;
 import static io.hadron.gateway.records.TestStream.valuesOf;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -12,6 +13,7 @@ import io.hadron.control.share.Team;
 import io.hadron.gateway.Http;
 import io.hadron.gateway.Reply;
 import io.hadron.gateway.TestNode;
+import io.hadron.proto.batch.RedriveAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -22,6 +24,29 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 class ReadTest {
+    @Test
+    void aRecordForOneGroupIsReadOnlyOnRequest() {
+        TestStream stream = TestStream.of("");
+        String address = RedriveAddress.of(stream.name(), "Group/g", null, UTF_8.encode("again"));
+        stream.add(
+                List.of(
+                        event(0, "first"),
+                        event(0, "again").header(RedriveAddress.HEADER, address),
+                        event(0, "next"),
+                        event(0, "again").header(RedriveAddress.HEADER, address)),
+                PublisherOptions.defaults());
+
+        assertThat(stream.all("count=1")).containsExactly("first", "next");
+        assertThat(valuesOf(stream.get("last=1"))).containsExactly("next");
+        try (Http.Events events = stream.node().http().events(stream.path("from=first"))) {
+            assertThat(FollowTest.value(events)).isEqualTo("first");
+            assertThat(FollowTest.value(events)).isEqualTo("next");
+        }
+        assertThat(stream.get("addressed=true").ok())
+                .extracting(record -> record.path("addressee").asText())
+                .containsExactly("", "Group/g", "", "Group/g");
+    }
+
     @Test
     void pagesAndFiltersGoBothWaysInTheOrderOfTime() {
         TestStream stream = TestStream.of("partitions: 3");

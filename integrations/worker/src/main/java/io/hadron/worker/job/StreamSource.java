@@ -102,6 +102,7 @@ final class StreamSource implements Source {
                         .streamId(Long.parseLong(split.data()))
                         .partitions(Integer.parseInt(place[0]))
                         .from(StartAt.offset(offset))
+                        .withAddressed(true) // a listing below feature level 20 has them too
                         .bufferBytes(64 << 10)
                         .open()) {
             Message record = next(reader);

@@ -104,7 +104,7 @@ final class User {
     }
 
     static String recordsOf(String stream) {
-        return "/streams/default/" + stream + "/records?count=1000";
+        return "/streams/default/" + stream + "/records?count=1000&addressed=true";
     }
 
     /** Reads from this page to the end. On a busy machine, a page may end before it is full. */
