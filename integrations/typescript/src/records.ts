@@ -37,8 +37,10 @@ export class StoredRecord {
   readonly stream: string;
   readonly partition: number;
   readonly offset: number;
-  /** Names the record, also after a restore. Use it to recognise a repeated delivery. */
+  /** Names the record, also after a restore. A redriven record has a new one. */
   readonly recordId?: string;
+  /** Use it to recognise repeated work: a redelivery, a redrive and a restore keep it. */
+  readonly workId?: string;
   /** How often the record was sent back from a dead-letter stream. */
   readonly redrives: number;
   /** The `recordId` that the record had before its first redrive. */
@@ -55,6 +57,7 @@ export class StoredRecord {
     this.partition = data.partition;
     this.offset = data.offset;
     this.recordId = data.recordId;
+    this.workId = data.workId ?? data.recordId;
     this.redrives = data.redrives ?? 0;
     this.originalId = data.originalId ?? data.recordId;
     this.timestamp = new Date(data.timestamp);

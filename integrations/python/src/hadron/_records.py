@@ -49,7 +49,9 @@ class Record:
         self.partition = data["partition"]
         self.offset = data["offset"]
         self.record_id = data.get("recordId")
-        """Names the record, also after a restore. Use it to recognise a repeated delivery."""
+        """Names the record, also after a restore. A redriven record has a new one."""
+        self.work_id = data.get("workId", self.record_id)
+        """Use it to recognise repeated work: a redelivery, a redrive and a restore keep it."""
         self.redrives = data.get("redrives", 0)
         """How often the record was sent back from a dead-letter stream."""
         self.original_id = data.get("originalId", self.record_id)

@@ -55,13 +55,14 @@ public interface Message {
     }
 
     /**
-     * Returns the id by which to drop repeated work. An event that Hadron has made, such as the
-     * output of a stage, keeps this id if it is made again after a restore. For other records it is
-     * the {@link #recordId}.
+     * Returns the id by which to drop repeated work. A redelivery keeps it, and from feature level
+     * 20 on a redrive does too. An event that Hadron has made, such as the output of a stage, also
+     * keeps it if it is made again after a restore. For other records it is the {@link #recordId}
+     * that they had at first.
      */
     default String workId() {
         UUID work = WorkIds.read(timestamp(), keyBuffer(), valueBuffer(), headers());
-        return work == null ? recordId() : work.toString();
+        return work == null ? recordId() : WorkIds.text(work);
     }
 
     /** Returns how often the record was sent back from a dead-letter stream; 0 = never. */
@@ -75,10 +76,22 @@ public interface Message {
                 : 0;
     }
 
-    /** Returns the {@link #recordId} that the record had before its first redrive. */
+    /**
+     * Returns the {@link #recordId} that the record had before its first redrive. To drop repeated
+     * work, use {@link #workId}.
+     */
     default String originalId() {
         String first = redrives() > 0 ? header(ReservedHeaders.ORIGINAL_ID) : null;
         return first == null ? recordId() : first;
+    }
+
+    /**
+     * Returns {@code Group/NAME} or {@code Pipeline/NAME} if only that group or pipeline gets the
+     * record. It is null for other records, and unless a reader {@link ReaderBuilder#withAddressed}
+     * has read the record.
+     */
+    default @Nullable String addressee() {
+        return null;
     }
 
     /** Returns milliseconds since 1970-01-01 UTC. */

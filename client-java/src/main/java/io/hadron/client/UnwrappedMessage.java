@@ -61,6 +61,11 @@ final class UnwrappedMessage implements Message {
     }
 
     @Override
+    public @Nullable String addressee() {
+        return stored.addressee();
+    }
+
+    @Override
     public long timestamp() {
         return stored.timestamp();
     }

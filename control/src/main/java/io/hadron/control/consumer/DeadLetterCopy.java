@@ -116,7 +116,10 @@ record DeadLetterCopy(
             long timestamp =
                     original == null || isRestamped(original, nowMs) ? nowMs : original.timestamp();
             if (logOrigin != 0) {
-                WorkIds.stamp(workId(work), timestamp, key, value, headers);
+                // A redriven record has its original's id, but its failure is a new one.
+                boolean redriven =
+                        original != null && original.header(ReservedHeaders.REDRIVEN_FROM) != null;
+                WorkIds.stamp(workId(redriven ? null : work), timestamp, key, value, headers);
             }
             long room =
                     BatchBuilder.singleRecordBound(

@@ -24,6 +24,7 @@ import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.RecordView;
+import io.hadron.proto.batch.RedriveAddress;
 import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.batch.UnwrappedRecord;
 import io.hadron.proto.batch.WorkIds;
@@ -32,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.LongPredicate;
@@ -177,6 +179,11 @@ final class Events {
         if (source != null) {
             sha.update(source);
         }
+        // The addressee of a redrive is meant to get the event again, once for each letter.
+        ByteBuffer letter = record.header(ReservedHeaders.REDRIVEN_FROM);
+        if (letter != null && record.header(RedriveAddress.HEADER) != null) {
+            sha.update(letter);
+        }
         return ByteBuffer.wrap(sha.digest()).getLong() | 1;
     }
 
@@ -266,6 +273,10 @@ final class Events {
                             : nowMs;
             List<RecordHeader> headers = headers(output, record, input.place());
             if (output.letter() != null
+                    && input.metadata().featureLevel() >= FeatureLevel.SAFE_DEFAULTS) {
+                addIdentity(headers, input.originAt(output.ref().offset()), record);
+            }
+            if (output.letter() != null
                     && size(record) > input.maxRecordBytes()
                     && input.metadata().featureLevel() >= FeatureLevel.FROM_KAFKA) {
                 headers.add(header(ReservedHeaders.LETTER_COMPRESSED, true));
@@ -309,6 +320,17 @@ final class Events {
             headers.add(header("hadron-dl-timestamp", record.timestamp()));
         }
         return headers;
+    }
+
+    /** Adds the headers from which a redrive takes the work id of a letter's event. */
+    private static void addIdentity(List<RecordHeader> headers, long origin, RecordView event) {
+        if (origin != 0) {
+            headers.add(header("hadron-dl-origin", HexFormat.of().toHexDigits(origin)));
+        }
+        UUID work = WorkIds.read(event);
+        if (work != null) {
+            headers.add(header("hadron-dl-work", work));
+        }
     }
 
     static RecordHeader header(String name, Object value) {

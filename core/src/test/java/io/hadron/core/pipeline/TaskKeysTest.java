@@ -84,6 +84,18 @@ class TaskKeysTest {
     }
 
     @Test
+    void aRedrivenEventHasTheKeysAndTheOutputsOfItsOriginal() {
+        // The record with the origin 55, at offset 0 of partition 3.
+        UUID original = UUID.fromString("80000000-0000-0037-4003-000000000000");
+        start(rig, 55, null);
+        start(rig, 56, original);
+        rig.join("a", 9);
+        assertThat(offeredKeys()).containsExactly("n/p@55/3/0/a", "n/p@55/3/0/a");
+        assertThat(new EventIdentity(56, original).renewed(6).cause(1))
+                .isEqualTo(new EventIdentity(55, null).renewed(6).cause(0));
+    }
+
+    @Test
     void outputsHaveEqualIdsOnlyForEqualWork() {
         assertThat(outputIds(55, 1, null))
                 .hasSize(2)

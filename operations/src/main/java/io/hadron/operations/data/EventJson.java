@@ -57,6 +57,8 @@ public final class EventJson {
                     "recordId",
                     "redrives",
                     "originalId",
+                    "workId",
+                    "addressee",
                     "idempotencyKey");
 
     /**

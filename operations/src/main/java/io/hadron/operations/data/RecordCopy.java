@@ -21,6 +21,8 @@ public final class RecordCopy implements Message, SchemaNotes {
     private long originId;
     private int redrives;
     private @Nullable String originalId;
+    private @Nullable String workId;
+    private @Nullable String addressee;
     private long timestamp;
     private byte @Nullable [] key;
     private byte @Nullable [] value;
@@ -44,6 +46,8 @@ public final class RecordCopy implements Message, SchemaNotes {
         copy.originId = message.originId();
         copy.redrives = message.redrives();
         copy.originalId = copy.redrives > 0 ? message.originalId() : null;
+        copy.workId = message.workId();
+        copy.addressee = message.addressee();
         copy.timestamp = message.timestamp();
         copy.key = Utf8.head(message.keyBuffer(), previewBytes);
         copy.value = Utf8.head(message.valueBuffer(), previewBytes);
@@ -151,6 +155,16 @@ public final class RecordCopy implements Message, SchemaNotes {
     @Override
     public String originalId() {
         return originalId == null ? recordId() : originalId;
+    }
+
+    @Override
+    public String workId() {
+        return workId == null ? recordId() : workId;
+    }
+
+    @Override
+    public @Nullable String addressee() {
+        return addressee;
     }
 
     @Override

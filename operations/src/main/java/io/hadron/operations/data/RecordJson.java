@@ -84,7 +84,9 @@ public final class RecordJson {
                         : 0,
                 message.offset() >= 0 ? message.recordId() : null,
                 redrives > 0 ? redrives : null,
-                redrives > 0 ? message.originalId() : null);
+                redrives > 0 ? message.originalId() : null,
+                message.offset() >= 0 ? message.workId() : null,
+                message.addressee());
     }
 
     /**

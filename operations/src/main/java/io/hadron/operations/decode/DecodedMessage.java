@@ -77,6 +77,16 @@ public final class DecodedMessage implements Message, SchemaNotes {
     }
 
     @Override
+    public String workId() {
+        return stored.workId();
+    }
+
+    @Override
+    public @Nullable String addressee() {
+        return stored.addressee();
+    }
+
+    @Override
     public long timestamp() {
         return stored.timestamp();
     }

@@ -7,10 +7,12 @@ import io.hadron.client.Message;
 import io.hadron.client.Outcome;
 import io.hadron.client.StageOutcome;
 import io.hadron.operations.LocalCall;
+import io.hadron.operations.data.Peek;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.testkit.LocalHadron;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,7 @@ class RedriveAudienceTest {
     @AutoClose private final LocalCall call = LocalCall.start();
     private final List<Message> billed = new CopyOnWriteArrayList<>();
     private final List<String> others = new CopyOnWriteArrayList<>();
+    private final List<String> keys = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void failAnOrderInOneGroup() {
@@ -46,8 +49,9 @@ class RedriveAudienceTest {
                     return Outcome.ack();
                 });
         hadron.stage("flow", "a")
-                .handle(_ -> {
+                .handle(task -> {
                     others.add("flow");
+                    keys.add(task.idempotencyKey());
                     return StageOutcome.done();
                 });
         call.order("a");
@@ -56,15 +60,23 @@ class RedriveAudienceTest {
     }
 
     private void redrive(boolean allGroups) {
-        var order = new RedriveOrder(null, 10, List.of(), null, "", allGroups);
+        redrive(null, allGroups);
+    }
+
+    private void redrive(@Nullable String target, boolean allGroups) {
+        assertThat(send(target, allGroups)).isEqualTo(1);
+    }
+
+    private long send(@Nullable String target, boolean allGroups) {
+        var order = new RedriveOrder(target, 10, List.of(), null, "", allGroups);
         var report =
                 DeadLetterOperations.redrive(
                         call,
                         LetterOwner.find(call, LocalCall.NAMES, "billing"),
                         order,
                         Allowance.unlimited());
-        assertThat(report.json().redriven()).isEqualTo(1);
         call.client().settle();
+        return report.json().redriven();
     }
 
     @Test
@@ -75,7 +87,73 @@ class RedriveAudienceTest {
         assertThat(call.client().admin().group("mailing").lag()).isZero();
         assertThat(billed).map(Message::redrives).containsExactly(0, 1, 2);
         assertThat(billed).map(Message::originalId).containsOnly(billed.getFirst().recordId());
-        assertThat(call.said()).anyMatch(line -> line.contains("readers of default/orders"));
+        assertThat(billed).map(Message::workId).containsOnly(billed.getFirst().recordId());
+        assertThat(call.said()).noneMatch(line -> line.contains("readers of"));
+    }
+
+    @Test
+    void readersSkipTheRecordAndPeekMarksIt() {
+        redrive(false);
+        assertThat(LocalCall.valuesOf(call.client().outputs("orders"))).containsExactly("a");
+        assertThat(new Peek(call, LocalCall.ORDERS, null).newest(10))
+                .extracting(Message::addressee)
+                .containsExactly(null, "Group/billing");
+    }
+
+    @Test
+    void eachFailureOfTheSameWorkIsALetterWithAnIdOfItsOwn() {
+        redrive(false);
+        redrive(false);
+        assertThat(call.client().outputs("dead"))
+                .map(Message::workId)
+                .hasSize(3)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void anotherStreamGetsTheWorkIdToo() {
+        call.client().applyYaml("{kind: Stream, metadata: {name: later}}");
+        redrive("default/later", false);
+        assertThat(call.client().outputs("later"))
+                .map(Message::workId)
+                .containsExactly(billed.getFirst().workId());
+    }
+
+    @Test
+    void anOutputKeepsItsWorkId() {
+        call.client()
+                .applyYaml(
+                        """
+                        {kind: Stream, metadata: {name: carts}}
+                        ---
+                        {kind: Pipeline, metadata: {name: maker}, spec: {input: carts, stages: [{name: m, outputs: [{name: o, stream: orders}]}]}}
+                        """);
+        call.client()
+                .stage("maker", "m")
+                .handle(_ -> StageOutcome.done().output("o", LocalCall.record("made")));
+        call.client().publish("carts", LocalCall.record("c"));
+        assertThat(send(null, false)).isEqualTo(2);
+
+        List<Message> made =
+                billed.stream().filter(message -> "made".equals(message.valueText())).toList();
+        assertThat(made).hasSize(2);
+        assertThat(made.getLast().workId())
+                .isEqualTo(made.getFirst().workId())
+                .isNotEqualTo(made.getFirst().recordId());
+    }
+
+    @Test
+    void aCopyInAnotherStreamIsForAllAndIsOtherWork() {
+        call.client().applyYaml("{kind: Stream, metadata: {name: copies}}");
+        redrive(false);
+        Event copy = LocalCall.record("a").header("step", "next");
+        for (RecordHeader header : billed.getLast().headers()) {
+            copy = copy.header(header.key(), header.value());
+        }
+        call.client().publish("copies", copy);
+        assertThat(call.client().outputs("copies"))
+                .singleElement()
+                .matches(message -> message.workId().equals(message.recordId()));
     }
 
     @Test
@@ -98,6 +176,11 @@ class RedriveAudienceTest {
     void allGroupsGetItOnRequest() {
         redrive(true);
         assertThat(others).containsExactlyInAnyOrder("mailing", "flow");
+        assertThat(keys).containsExactly(keys.getFirst(), keys.getFirst());
+        assertThat(call.client().outputs("orders"))
+                .map(Message::workId)
+                .containsExactly(billed.getFirst().workId(), billed.getFirst().workId());
+        assertThat(call.said()).anyMatch(line -> line.contains("readers of default/orders"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,19 @@ class WorkIdsTest {
         assertThat(read(7, "kv", "")).isNull();
         headers.set(0, header("a", "c"));
         assertThat(read(7, "k", "v")).isNull();
+    }
+
+    @Test
+    void theIdOfARecordReadsAsItsRecordId() {
+        UUID id = Objects.requireNonNull(WorkIds.ofRecord(55, 3, 1));
+        assertThat(id).hasToString("80000000-0000-0037-4003-000000000001");
+        assertThat(WorkIds.text(id)).isEqualTo(Origins.recordId(55, 1));
+        UUID largest = Objects.requireNonNull(WorkIds.ofRecord(Long.MAX_VALUE, 9_999, 1L << 47));
+        assertThat(WorkIds.text(largest)).isEqualTo(Origins.recordId(Long.MAX_VALUE, 1L << 47));
+        assertThat(WorkIds.text(ID)).isEqualTo(ID.toString());
+        assertThat(WorkIds.ofRecord(0, 0, 1)).isNull();
+        assertThat(WorkIds.ofRecord(55, -1, 1)).isNull();
+        assertThat(WorkIds.ofRecord(55, 0, 1L << 48)).isNull();
     }
 
     @Test

@@ -97,7 +97,7 @@ class ReceivedMessage implements Message {
     @Override
     public final String workId() {
         UUID work = WorkIds.read(producerTimestamp, keyBuffer(), valueBuffer(), headers);
-        return work == null ? recordId() : work.toString();
+        return work == null ? recordId() : WorkIds.text(work);
     }
 
     @Override

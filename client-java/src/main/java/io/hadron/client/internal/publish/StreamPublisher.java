@@ -144,13 +144,15 @@ public final class StreamPublisher implements Publisher {
      * The node judges a redriven record by its compressed size, if the record has its batch alone.
      */
     private StreamLimits limitsFor(List<RecordHeader> headers) {
-        boolean redriven =
-                options.compression() != Compression.NONE
-                        && !headers.isEmpty()
-                        && headers.get(headers.size() - 1)
-                                .key()
-                                .equals(ReservedHeaders.REDRIVEN_FROM);
-        return redriven ? layout.limits().unsized() : layout.limits();
+        if (options.compression() != Compression.NONE) {
+            // Only the work id may follow that header.
+            for (int i = Math.max(0, headers.size() - 2); i < headers.size(); i++) {
+                if (headers.get(i).key().equals(ReservedHeaders.REDRIVEN_FROM)) {
+                    return layout.limits().unsized();
+                }
+            }
+        }
+        return layout.limits();
     }
 
     /** Adds a record to a batch. Returns false if the caller must choose the partition again. */

@@ -10,10 +10,31 @@ import org.jspecify.annotations.Nullable;
  * outputs follow from it, so they are equal in each cluster that has the event.
  *
  * @param origin the random id of the term that has stored the event
- * @param work the id of an event that Hadron has made; otherwise null
+ * @param work the id of an event that Hadron has made or redriven; otherwise null
  */
 public record EventIdentity(long origin, @Nullable UUID work) {
     private static final int WORK_HEAP_BYTES = 56;
+
+    /**
+     * The original of a redriven event. Keys and ids follow from its place, as they did at first.
+     */
+    public record Original(long origin, int partition, long offset) {
+        private static final int OFFSET_BITS = 48;
+        private static final int PARTITION_BITS = 14;
+
+        /** Reads the bits that {@code WorkIds.ofRecord} writes. Returns null for any other id. */
+        public static @Nullable Original of(UUID work) {
+            long high = work.getMostSignificantBits();
+            long low = work.getLeastSignificantBits();
+            if (high >= 0 || (low >>> (OFFSET_BITS + PARTITION_BITS)) != 1) {
+                return null;
+            }
+            return new Original(
+                    high & Long.MAX_VALUE,
+                    (int) (low >>> OFFSET_BITS) & ((1 << PARTITION_BITS) - 1),
+                    low & ((1L << OFFSET_BITS) - 1));
+        }
+    }
 
     public EventIdentity {
         if (origin <= 0) {
@@ -24,12 +45,25 @@ public record EventIdentity(long origin, @Nullable UUID work) {
     /** Returns another identity for each positive number. Part of the stored format. */
     public EventIdentity renewed(long number) {
         return new EventIdentity(
-                Math.max(1, origin ^ number),
-                work == null
-                        ? null
-                        : new UUID(
-                                work.getMostSignificantBits(),
-                                work.getLeastSignificantBits() ^ number));
+                Math.max(1, origin ^ number), work == null ? null : renewedWork(work, number));
+    }
+
+    /** The id of an original changes in its origin, like that original's own identity. */
+    private static UUID renewedWork(UUID id, long number) {
+        long high = id.getMostSignificantBits();
+        long low = id.getLeastSignificantBits();
+        return Original.of(id) == null
+                ? new UUID(high, low ^ number)
+                : new UUID(high ^ number, low);
+    }
+
+    /** Returns the event's part in the ids of the records that its instance makes. */
+    public String cause(long offset) {
+        if (work == null) {
+            return origin + "/" + offset;
+        }
+        Original first = Original.of(work);
+        return first == null ? work.toString() : first.origin() + "/" + first.offset();
     }
 
     /** Instances share an identity that has only an origin. */

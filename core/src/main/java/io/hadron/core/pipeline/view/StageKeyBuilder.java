@@ -1,5 +1,6 @@
 package io.hadron.core.pipeline.view;
 
+import io.hadron.core.pipeline.model.EventIdentity;
 import io.hadron.core.pipeline.model.KeyRenewals;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -31,14 +32,23 @@ public record StageKeyBuilder(
      * themselves.
      */
     public String text(int partition, int run, int item) {
-        String event = work != null ? work.toString() : id + "/" + partition + "/" + offset;
         return pipeline
                 + "@"
-                + event
+                + event(partition)
                 + (run > 1 ? "#" + run : "")
                 + "/"
                 + stage
                 + renewals.suffix(stage, round)
                 + (item >= 0 ? "/" + item : "");
+    }
+
+    private String event(int partition) {
+        if (work == null) {
+            return id + "/" + partition + "/" + offset;
+        }
+        EventIdentity.Original first = EventIdentity.Original.of(work);
+        return first == null
+                ? work.toString()
+                : first.origin() + "/" + first.partition() + "/" + first.offset();
     }
 }

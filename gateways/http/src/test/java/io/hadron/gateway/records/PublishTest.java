@@ -80,6 +80,7 @@ class PublishTest {
         stream.lines("", Json.compact(first)).ok();
         ObjectNode second = (ObjectNode) stream.get("").ok().get(1);
         assertThat(second.remove("recordId")).isNotEqualTo(first.remove("recordId"));
+        assertThat(second.remove("workId")).isNotEqualTo(first.remove("workId"));
         assertThat(second).isEqualTo(first.put("offset", first.path("offset").asInt() + 1));
     }
 

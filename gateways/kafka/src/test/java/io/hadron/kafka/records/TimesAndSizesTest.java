@@ -78,7 +78,8 @@ class TimesAndSizesTest {
     }
 
     private static List<Message> read(RawTopic topic, int count) {
-        try (var reader = NODE.hadron().reader(topic.name()).from(StartAt.first()).open()) {
+        try (var reader =
+                NODE.hadron().reader(topic.name()).from(StartAt.first()).withAddressed(true).open()) {
             return IntStream.range(0, count)
                     .mapToObj(_ -> Objects.requireNonNull(reader.poll(PATIENCE)))
                     .toList();
@@ -163,6 +164,7 @@ class TimesAndSizesTest {
             assertThat(read(topic, 2))
                     .extracting(record -> REPORT.equals(record.valueText()))
                     .containsOnly(true);
+            assertThat(read(topic, 2).stream().map(Message::workId).distinct()).hasSize(1);
             assertThat(read(letters, 1).getFirst().header("hadron-dl-timestamp")).isEqualTo("-1");
         }
     }

@@ -6,11 +6,12 @@ import io.hadron.client.Message;
 import io.hadron.core.model.Owned;
 import io.hadron.plugin.Fatal;
 import io.hadron.proto.batch.RecordHeader;
+import io.hadron.proto.batch.WorkIds;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +99,8 @@ record Retried(
 
     @Override
     public String workId() {
-        return Objects.requireNonNullElseGet(identity.work(), this::recordId);
+        UUID work = WorkIds.parse(identity.work());
+        return work == null ? recordId() : WorkIds.text(work);
     }
 
     @Override

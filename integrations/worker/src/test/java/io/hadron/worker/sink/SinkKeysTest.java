@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,18 @@ class SinkKeysTest {
         assertThat(List.of(record("a/in", 7, headers), record("a/in", 8, headers)))
                 .map(context::idempotencyKey)
                 .containsOnly("hook/" + WORK);
+    }
+
+    @Test
+    void aRedrivenRecordHasTheKeyOfItsOriginalAlsoWhenParked() {
+        UUID original = Objects.requireNonNull(WorkIds.ofRecord(7, 0, 5));
+        List<RecordHeader> headers = new ArrayList<>();
+        WorkIds.stamp(original, 1, null, null, headers);
+        String key = context.idempotencyKey(record("a/in", 7, List.of()));
+
+        assertThat(context.idempotencyKey(record("a/in", 8, headers))).isEqualTo(key);
+        assertThat(keyAfterParking("stream=a/in partition=0 offset=9 origin=8 work=" + original))
+                .isEqualTo(key);
     }
 
     @Test

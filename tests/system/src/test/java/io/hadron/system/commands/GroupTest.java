@@ -232,7 +232,10 @@ class GroupTest {
                         "hadron-redrives",
                         "hadron-redriven-sum",
                         "hadron-redriven-for",
-                        "hadron-redriven-from");
+                        "hadron-redriven-from",
+                        "hadron-work");
+        assertThat(records.getLast().path("addressee").asText()).isEqualTo("Group/billing");
+        assertThat(records.getLast().path("workId")).isEqualTo(records.get(1).path("workId"));
 
         assertThat(records.getLast().path("redrives").asInt()).isEqualTo(1);
         assertThat(records.getLast().path("originalId")).isEqualTo(records.get(1).path("recordId"));

@@ -88,7 +88,8 @@ class RecordsTest {
                         "value",
                         "headers",
                         "attempt",
-                        "recordId");
+                        "recordId",
+                        "workId");
         assertThat(record.path("key").asText()).isEqualTo("k");
         assertThat(record.path("value").asText()).isEqualTo("{\"a\":1}");
         assertThat(record.path("headers").path("i").asText()).isEqualTo("w=x");
