@@ -53,7 +53,7 @@ final class ResultCommand extends CliCommand {
 
     @Override
     protected int run(Session session) throws IOException, InterruptedException {
-        Job job = Job.find(session, session.names().ref("Job", name));
+        Job job = Job.withResults(session, session.names().ref("Job", name));
         return JobWait.exit(
                 session, tasks || ordered ? printTasks(session, job) : printResult(session, job));
     }

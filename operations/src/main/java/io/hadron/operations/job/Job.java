@@ -45,10 +45,23 @@ public final class Job {
                     FailureKind.NOT_FOUND,
                     "there is no " + ref,
                     (Spelling.didYouMean(ref.name(), names)
-                                    + " Ended jobs are deleted after their keep time. List all: hadron job list")
+                                    + " Submitted jobs are deleted after their keep time. List all: hadron job list")
                             .strip());
         }
         return new Job(call, documents, job);
+    }
+
+    /** As {@link #find}, but also fails if the job's results are deleted. */
+    public static Job withResults(Call call, ObjectRef ref) {
+        Job job = find(call, ref);
+        if (job.streams.marks().expired()) {
+            throw new OperationFailure(
+                    FailureKind.NOT_FOUND,
+                    "the results of " + ref + " were deleted after its keep time",
+                    "to run it again, apply its document after: "
+                            + JobOperations.deleteCommand(ref));
+        }
+        return job;
     }
 
     public JobStatus status() {

@@ -28,6 +28,9 @@ import java.util.function.Supplier;
 
 /** Submits and lists jobs. */
 public final class JobOperations {
+    /** The label of jobs that no file holds, whose names may be forgotten after {@code keep}. */
+    public static final String SUBMITTED = "hadron/submitted";
+
     private static final int READ_AT_ONCE = 16;
 
     private JobOperations() {}
@@ -38,7 +41,9 @@ public final class JobOperations {
             throw used(ref);
         }
         ObjectNode document = Json.object().put("kind", "Job");
-        document.putObject("metadata").put("namespace", ref.namespace()).put("name", ref.name());
+        ObjectNode metadata = document.putObject("metadata");
+        metadata.put("namespace", ref.namespace()).put("name", ref.name());
+        metadata.putObject("labels").put(SUBMITTED, "true");
         document.set("spec", spec);
         ChangeResult applied =
                 call.admin()

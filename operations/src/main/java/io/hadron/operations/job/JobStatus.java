@@ -5,6 +5,7 @@ import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.JobEnd;
+import io.hadron.operations.work.JobListed;
 import io.hadron.operations.work.Report;
 import io.hadron.operations.work.StoredResult;
 import io.hadron.operations.worker.Selector;
@@ -18,9 +19,12 @@ import org.jspecify.annotations.Nullable;
 public final class JobStatus {
     private static final String NO_INPUT =
             "The job has found no input. Check the path, match or stream of its source.";
+    private static final String EXPIRED =
+            "Its results were deleted after its keep time. The name stays, so that apply does not run it again.";
 
     private final JobStreams streams;
     private final @Nullable JobEnd end;
+    private final boolean expired;
     private final Staff staff;
     private final JobState state;
     private final @Nullable String waitsFor;
@@ -29,10 +33,14 @@ public final class JobStatus {
         this.streams = streams;
         JobStreams.Marks marks = streams.marks();
         end = marks.end();
+        expired = marks.expired();
         List<Report> workers = end == null ? live.get() : List.of();
         staff = end == null ? Staff.of(streams.job(), workers) : Staff.NONE;
         long leased = staff.running() == 0 ? 0 : streams.tasks().counts().inFlight();
-        long results = marks.listed() == null ? 0 : streams.countResults();
+        JobListed listed = marks.listed();
+        boolean done = end != null && end.outcome() == JobEnd.Outcome.DONE;
+        long results =
+                listed == null ? 0 : expired && done ? listed.total() : streams.countResults();
         state =
                 JobState.of(
                         marks, new JobState.Counts(results, staff.running(), leased, staff.able()));
@@ -70,9 +78,9 @@ public final class JobStatus {
         return end != null;
     }
 
-    /** Null unless the job is done. */
+    /** Null unless the job is done, and still has its result. */
     public @Nullable StoredResult result() {
-        return end == null ? null : end.result();
+        return end == null || expired ? null : end.result();
     }
 
     /** The reason why nothing runs, with advice; null = none is known. */
@@ -83,6 +91,7 @@ public final class JobStatus {
     public JobRow row() {
         Document job = streams.job();
         StoredResult result = result();
+        String note = state.total() == 0 && result != null ? NO_INPUT : staff.note();
         return new JobRow(
                 job.id(),
                 job.namespace(),
@@ -92,7 +101,7 @@ public final class JobStatus {
                 new JobRow.Tasks(state.total(), state.open(), state.running(), state.done()),
                 end == null || end.error().isEmpty() ? staff.error() : end.error(),
                 waitsFor,
-                state.total() == 0 && result != null ? NO_INPUT : staff.note(),
+                expired ? EXPIRED : note,
                 Objects.toString(job.spec().get("run"), ""),
                 Objects.toString(job.spec().get("source"), ""),
                 job.spec().lock(),

@@ -27,22 +27,33 @@ import org.jspecify.annotations.Nullable;
  * never read. Thread-safe.
  */
 public record JobStreams(HadronClient client, Document job, Duration timeout) {
-    /** The contents of {@code seen}; null = not yet. */
-    public record Marks(@Nullable JobListed listed, @Nullable JobEnd end) {}
+    /**
+     * The contents of {@code seen}; null = not yet.
+     *
+     * @param expired the job's {@code keep} has passed, and its results are deleted
+     */
+    public record Marks(@Nullable JobListed listed, @Nullable JobEnd end, boolean expired) {
+        public Marks(@Nullable JobListed listed, @Nullable JobEnd end) {
+            this(listed, end, false);
+        }
+    }
 
     public Marks marks() {
         JobListed listed = null;
+        JobEnd end = null;
         try (Reader reader = committed(Owned.SEEN)) {
             for (Message mark = next(reader); mark != null; mark = next(reader)) {
-                if (JobEnd.ID.equals(mark.id())) {
-                    return new Marks(listed, JobEnd.decode(mark.value()));
+                if (JobEnd.EXPIRY_ID.equals(mark.id())) {
+                    return new Marks(listed, end, true);
                 }
-                if (JobListed.ID.equals(mark.id())) {
+                if (end == null && JobEnd.ID.equals(mark.id())) {
+                    end = JobEnd.decode(mark.value());
+                } else if (end == null && JobListed.ID.equals(mark.id())) {
                     listed = JobListed.decode(mark.value());
                 }
             }
         }
-        return new Marks(listed, null);
+        return new Marks(listed, end);
     }
 
     /** Counts the results without reading them, including those that are just being committed. */

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public record JobEnd(Outcome outcome, long timeMs, String error, @Nullable StoredResult result) {
     public static final String ID = "end";
 
+    /** The id of the record that follows the end when the results are deleted. */
+    public static final String EXPIRY_ID = "expired";
+
     /** The names are stored. */
     public enum Outcome {
         DONE,
@@ -42,6 +45,11 @@ public record JobEnd(Outcome outcome, long timeMs, String error, @Nullable Store
 
     public Event event() {
         return JobBytes.event(this::write).id(ID);
+    }
+
+    /** Returns the record with {@link #EXPIRY_ID}. */
+    public static Event expiry() {
+        return JobBytes.event(_ -> {}).id(EXPIRY_ID);
     }
 
     private void write(DataOutputStream out) throws IOException {

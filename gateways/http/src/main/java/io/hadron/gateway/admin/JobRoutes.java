@@ -134,7 +134,7 @@ final class JobRoutes {
     }
 
     private static HttpAnswer<Object> result(Request request) throws InterruptedException {
-        Job job = Job.find(request, ref(request));
+        Job job = Job.withResults(request, ref(request));
         JobStatus status = awaitIfAsked(request, job);
         StoredResult result = status.result();
         boolean ordered = request.get(ORDERED);

@@ -4,9 +4,11 @@ import io.hadron.client.HadronException;
 import io.hadron.client.Message;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.Labels;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.ddl.DdlRenderer;
+import io.hadron.operations.job.JobOperations;
 import io.hadron.operations.work.Document;
 import io.hadron.operations.work.Documents;
 import io.hadron.plugin.Batching;
@@ -18,6 +20,9 @@ import io.hadron.worker.plan.Hashes;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Submits one job for each record. The job's name follows from the record, so a repeated call finds
@@ -55,13 +60,23 @@ public final class JobSink implements Sink {
     }
 
     private void submit(String name) {
+        SortedMap<String, String> labels = new TreeMap<>(sink.labels().values());
+        if (labels.size() < Labels.MAX_COUNT) {
+            labels.put(JobOperations.SUBMITTED, "true");
+        }
         String document =
-                DdlRenderer.yaml(QualifiedName.of(sink.namespace(), name), sink.labels(), job);
+                DdlRenderer.yaml(QualifiedName.of(sink.namespace(), name), new Labels(labels), job);
         try {
             scope.client().admin().apply(ChangeSet.generated(document));
         } catch (HadronException.InvalidDdl refused) {
             throw new Unusable("The job " + name + " was refused: " + refused.getMessage());
         }
+    }
+
+    /** Tells whether a job has one of the names that a connector gives. */
+    static boolean hasNamed(Document connector, Document job) {
+        return connector.spec().job() != null
+                && job.name().matches(Pattern.quote(connector.name()) + "-(\\w+-)?[0-9a-f]{16}");
     }
 
     private String nameFor(Message message) {

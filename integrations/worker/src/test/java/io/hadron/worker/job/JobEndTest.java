@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.Event;
 import io.hadron.client.Publisher;
+import io.hadron.client.admin.Change;
+import io.hadron.client.admin.ChangeSet;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.job.Job;
 import io.hadron.operations.job.JobOperations;
@@ -237,6 +239,27 @@ class JobEndTest {
         Job again = jobs.submit("brief", "");
         EndedJob.keepOrDelete(brief, JobEnd.cancelled(0));
         assertThat(result(again)).isEqualTo("a");
+    }
+
+    @Test
+    void anAppliedJobLosesItsResultsAfterItsKeepButDoesNotRunAgain() throws Exception {
+        jobs.files("a");
+        String document =
+                "{kind: Job, metadata: {namespace: %s, name: once}, spec: {run: code, source: directory, config: {path: in}, keep: 1s}}"
+                        .formatted(tenant.name());
+        jobs.admin().apply(ChangeSet.of("jobs.yaml", document));
+        Job job = Job.find(jobs, jobs.ref("once"));
+        tenant.worker("w1", 1, code((input, _, _) -> input));
+        TestCluster.await(
+                "the expiry",
+                () -> job.streams().marks().expired() && job.streams().countResults() == 0);
+
+        assertThat(jobs.admin().apply(ChangeSet.of("jobs.yaml", document)).changes())
+                .extracting(Change::action)
+                .containsExactly("none");
+        await(job, Phase.DONE, 1, 0, 1);
+        assertThatThrownBy(() -> Job.withResults(jobs, jobs.ref("once")))
+                .hasMessageContaining("were deleted after its keep time");
     }
 
     @Test
