@@ -70,6 +70,19 @@ class UsageTest {
         assertThat(run.err()).contains("unknown command " + word).contains(hint);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "stream create orders --retention 7",
+        "stream create orders --local-time 7",
+        "job submit words --keep 7",
+        "backup run --keep 7"
+    })
+    void aTimeThatDeletesDataNeedsItsUnit(String line) {
+        CliRun run = CliRun.offline().run(line.split(" ", -1));
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.err()).contains("has no unit; write 7d for days");
+    }
+
     @Test
     void unknownOptionsGetANearOne() {
         CliRun run = CliRun.offline().run("pub", "orders", "--kye", "x");

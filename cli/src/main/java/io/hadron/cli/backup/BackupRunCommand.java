@@ -4,6 +4,7 @@ import io.hadron.cli.output.RowPrinter;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.FailureReport;
+import io.hadron.cli.session.RetentionTime;
 import io.hadron.cli.session.Session;
 import io.hadron.cli.session.StopSignal;
 import io.hadron.core.text.Plural;
@@ -52,6 +53,7 @@ final class BackupRunCommand extends CliCommand {
 
     @Option(
             names = "--keep",
+            converter = RetentionTime.class,
             paramLabel = "DURATION",
             description =
                     "Delete the chains whose last point is older, such as 30d. The newest chain stays. Default: keep all.")

@@ -3,6 +3,7 @@ package io.hadron.cli.job;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.RetentionTime;
 import io.hadron.cli.session.Session;
 import io.hadron.operations.Json;
 import io.hadron.operations.job.Job;
@@ -127,6 +128,7 @@ final class SubmitCommand extends CliCommand {
 
     @Option(
             names = "--keep",
+            converter = RetentionTime.class,
             paramLabel = "TIME",
             description = "Delete the job this long after its end (default: 7d).")
     private @Nullable Duration keep;

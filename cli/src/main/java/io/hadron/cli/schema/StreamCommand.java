@@ -3,6 +3,7 @@ package io.hadron.cli.schema;
 import io.hadron.cli.output.Format;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.ExitCode;
+import io.hadron.cli.session.RetentionTime;
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.DataSize;
@@ -46,12 +47,14 @@ public final class StreamCommand {
 
         @Option(
                 names = "--retention",
+                converter = RetentionTime.class,
                 paramLabel = "DURATION",
                 description = "How long to keep records, for instance 7d (default: forever).")
         private @Nullable Duration retention;
 
         @Option(
                 names = "--local-time",
+                converter = RetentionTime.class,
                 paramLabel = "DURATION",
                 description = "Keep records on the nodes this long, and older ones in the tier.")
         private @Nullable Duration localTime;

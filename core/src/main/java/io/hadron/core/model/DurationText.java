@@ -41,6 +41,16 @@ public final class DurationText {
         return parse(text.matches("[0-9]+") ? text + "s" : text);
     }
 
+    /** Like {@link #parse}, for an option that deletes data: its 7 may mean seconds or days. */
+    public static Duration parseRetention(String text) {
+        if (text.matches("[1-9][0-9]{0,17}")) {
+            throw new IllegalArgumentException(
+                    "'%1$s' has no unit; write %1$sd for days, %1$sh for hours or %1$ss for seconds"
+                            .formatted(text));
+        }
+        return parse(text);
+    }
+
     /** Like {@link #parse}, but keeps microseconds ({@code 250us}) and allows over 100 years. */
     public static Duration parseExact(String text) {
         String parts = text.strip();

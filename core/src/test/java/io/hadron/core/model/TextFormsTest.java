@@ -2,6 +2,7 @@ package io.hadron.core.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Random;
@@ -87,6 +88,9 @@ class TextFormsTest {
     @Test
     void aBareNumberInAnOptionIsSeconds() {
         assertThat(DurationText.parseOption("90")).isEqualTo(Duration.ofSeconds(90));
+        assertThat(DurationText.parseRetention("7d")).isEqualTo(Duration.ofDays(7));
+        assertThatThrownBy(() -> DurationText.parseRetention("7"))
+                .hasMessageContaining("has no unit; write 7d for days");
         assertThat(DurationText.parseOption("90m")).isEqualTo(Duration.ofMinutes(90));
     }
 

@@ -55,9 +55,9 @@ final class ObjectRoutes {
                     Integer.MAX_VALUE,
                     "Default: cluster.defaultReplicas, or one on each node, at most 3.");
     private static final Param<Duration> RETENTION =
-            Param.duration("retention", "How long to keep records, such as 7d. Default: forever.");
+            Param.retention("retention", "How long to keep records, such as 7d. Default: forever.");
     private static final Param<Duration> LOCAL_TIME =
-            Param.duration(
+            Param.retention(
                     "localTime",
                     "Keep records on the nodes this long, and older ones in the tier.");
     private static final Param<DataSize> LOCAL_SIZE =

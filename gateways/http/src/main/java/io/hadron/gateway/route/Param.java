@@ -84,6 +84,12 @@ public record Param<T>(
                 name, description, type("string").put("example", "30s"), DurationText::parseOption);
     }
 
+    /** A time after which data is deleted. It needs its unit. */
+    public static Param<Duration> retention(String name, String description) {
+        return of(
+                name, description, type("string").put("example", "7d"), DurationText::parseRetention);
+    }
+
     public static Param<Duration> duration(String name, Duration most, String description) {
         String limit = DurationText.format(most);
         return of(

@@ -78,6 +78,8 @@ class AdminRoutesTest {
 
     @Test
     void theAdviceOfConflictsWorks() {
+        assertThat(http.put("/streams/" + orders + "?retention=7").error(400).toString())
+                .contains("write 7d");
         http.put("/streams/" + orders + "?retention=7d").ok();
         String document = "/objects/Stream/" + orders + "?o=yaml";
         assertThat(
