@@ -54,6 +54,10 @@ public record TopicMapping(long largestRecord, int level) {
         }
         long mostBytes = Math.max(largestRecord, spec.maxRecordSize().bytes());
         Retention total = retention(configs);
+        // No config decides this field, and a document may have it only beside a limit.
+        if (total.time() != null || total.size() != null) {
+            total = total.withDeletesUnfinished(spec.retention().deletesUnfinished());
+        }
         return spec.withRetention(
                         level < FeatureLevel.TIERING
                                 ? total

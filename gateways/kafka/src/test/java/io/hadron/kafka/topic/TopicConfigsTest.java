@@ -83,6 +83,17 @@ class TopicConfigsTest {
     }
 
     @Test
+    void aChangeOfConfigsKeepsTheRuleForUnfinishedRecords() {
+        Retention hasty = new Retention(Duration.ofDays(1), null).withDeletesUnfinished(true);
+        TopicConfigs stream =
+                new TopicConfigs(StreamSpec.standard().withRetention(hasty), Labels.NONE, MAPPING);
+        assertThat(change(stream, OpType.SET, "retention.ms=5000").spec().retention())
+                .isEqualTo(new Retention(Duration.ofSeconds(5), null).withDeletesUnfinished(true));
+        assertThat(change(stream, OpType.SET, "retention.ms=-1").spec().retention())
+                .isEqualTo(Retention.UNLIMITED);
+    }
+
+    @Test
     void anyConfigsComeBackOverAnyDefaultsAndLeaveTheFieldsOfDocumentsAlone() {
         Random random = new Random(17);
         for (int round = 0; round < 500; round++) {
