@@ -15,6 +15,7 @@ import io.hadron.control.shard.StoredBatch;
 import io.hadron.control.stream.PartitionListener;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.consumer.ConsumerMachine;
+import io.hadron.core.consumer.GroupReport;
 import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.partition.Intent;
@@ -122,6 +123,27 @@ public final class ConsumerController implements LogListener, PartitionListener 
         return pipelines.unreadFrom(pipeline);
     }
 
+    /** The machines of other replicas may lack a seek. */
+    @Override
+    public Position positionOf(ObjectId consumer) {
+        if (!isLeading() && !standsIn()) {
+            return Position.UNKNOWN;
+        }
+        GroupReport group = machine().report(consumer);
+        return group == null
+                ? pipelines.positionOf(consumer)
+                : new Position(group.neededFrom(), group.trimmedCount());
+    }
+
+    @Override
+    public void whenCommitted(Runnable action) {
+        if (isLeading()) {
+            afterCommit(action, Reply.of(Runnable::run, _ -> {}));
+        } else if (standsIn()) {
+            action.run();
+        }
+    }
+
     /**
      * Takes the locks and decisions of a transaction controller, the events of pipelines, and the
      * messages of limits.
@@ -136,6 +158,8 @@ public final class ConsumerController implements LogListener, PartitionListener 
             }
         } else if (!message.hasEvents()) {
             groups.participant.received(message);
+        } else if (groups.added.concerns(message.getEvents())) {
+            groups.added.received(message.getEvents());
         } else if (term != null) {
             term.received(message.getEvents());
         }

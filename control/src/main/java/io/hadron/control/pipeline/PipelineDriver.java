@@ -3,6 +3,7 @@ package io.hadron.control.pipeline;
 import io.hadron.control.journal.ConsumerJournal;
 import io.hadron.control.journal.LogMachine;
 import io.hadron.control.journal.StoredMachine;
+import io.hadron.control.stream.PartitionListener.Position;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.NamingText;
@@ -83,6 +84,17 @@ public final class PipelineDriver implements LogMachine {
         return pipeline.undecided().isEmpty()
                 ? first
                 : Math.min(first, pipeline.undecided().firstKey());
+    }
+
+    /** Open instances keep their events themselves, so they need no record of the input. */
+    public Position positionOf(ObjectId id) {
+        PipelineView pipeline = view().pipeline(id);
+        if (pipeline == null) {
+            return Position.UNKNOWN;
+        }
+        // A pipeline counts deleted offsets only when it reaches them.
+        long unnoticed = Math.max(0, partition.firstOffset() - pipeline.head());
+        return new Position(unreadFrom(id), pipeline.counts().lost() + unnoticed);
     }
 
     @Override

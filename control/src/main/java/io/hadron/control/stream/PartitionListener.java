@@ -9,6 +9,17 @@ import io.hadron.core.partition.Intent;
  */
 public interface PartitionListener {
     /**
+     * The progress of a group or a pipeline in the partition.
+     *
+     * @param neededFrom the first offset whose record it still needs
+     * @param lost the offsets that were deleted before it had finished them
+     */
+    record Position(long neededFrom, long lost) {
+        /** This replica cannot tell, so every record may be needed. */
+        public static final Position UNKNOWN = new Position(-1, 0);
+    }
+
+    /**
      * Reports the current committed end and first offset. Both only grow while the partition
      * serves.
      */
@@ -32,4 +43,12 @@ public interface PartitionListener {
     default long unreadFrom(ObjectId pipeline) {
         return 0;
     }
+
+    /** Returns the progress of a group or a pipeline, including uncommitted entries. */
+    default Position positionOf(ObjectId consumer) {
+        return Position.UNKNOWN;
+    }
+
+    /** Runs an action once all progress so far is committed; never if the term ends first. */
+    default void whenCommitted(Runnable action) {}
 }

@@ -27,6 +27,7 @@ public final class PartitionTrims {
 
     private final StreamController partition;
     private final StreamServices services;
+    private final RetentionHold hold;
 
     /** The highest mark that a leader has chosen, if this replica had to hold it back. */
     private long heldBack;
@@ -34,9 +35,24 @@ public final class PartitionTrims {
     private int retries;
     private boolean retrying;
 
+    /**
+     * The offsets below which batches exceed the stream's retention.
+     *
+     * @param free by either limit, as far as no holder needs them
+     * @param bySize by size, which no holder stops; 0 if none is in the way
+     * @param expired by age, as if there were no holders; 0 if none is in the way
+     */
+    private record Marks(long free, long bySize, long expired) {}
+
     PartitionTrims(StreamController partition, StreamServices services) {
         this.partition = partition;
         this.services = services;
+        this.hold = new RetentionHold(partition);
+    }
+
+    /** Thread-safe. */
+    public RetentionHold hold() {
+        return hold;
     }
 
     public RetentionPolicy policy(@Nullable DataSize size, @Nullable Duration time) {
@@ -58,13 +74,22 @@ public final class PartitionTrims {
 
     /** The regular check of the leader, or of the stand-in of a dormant partition. */
     void enforce() {
-        PartitionTier tier = partition.tier();
         if (partition.isServing()) {
             trimTo(Math.max(partition.intents().forgottenEnd(), partition.firstBatchOffset()));
             partition.start().trim();
         } else if (!partition.dormancy().isStandIn()) {
+            hold.clear();
             return;
         }
+        hold.renew(this::enforceLimits);
+        enforceLimits();
+    }
+
+    private void enforceLimits() {
+        if (partition.isClosed()) {
+            return;
+        }
+        PartitionTier tier = partition.tier();
         if (tier != null) {
             tier.enforce();
         }
@@ -82,16 +107,32 @@ public final class PartitionTrims {
         ReplicaLog log = partition.log();
         Store store = partition.shard().store();
         long committed = log.committedEnd();
+        long finished = Math.max(hold.finishedEnd(), log.lowMark());
         services.logs()
                 .diskReads()
                 .execute(() -> {
                     try {
-                        long mark = store.retentionOffset(log.group(), policy, committed);
-                        partition.shard().execute(() -> retain(mark));
+                        Marks marks = search(store, log.group(), policy, committed, finished);
+                        partition.shard().execute(() -> retain(marks));
                     } catch (StoreClosedException e) {
                         return; // the node is stopping; retention continues after the next start
                     }
                 });
+    }
+
+    /** Runs on a disk thread. One search is enough unless a holder is in the way. */
+    private static Marks search(
+            Store store, long group, RetentionPolicy policy, long committed, long finished) {
+        long wanted = store.retentionOffset(group, policy, committed);
+        if (wanted <= finished) {
+            return new Marks(wanted, 0, 0);
+        }
+        long bySize =
+                store.retentionOffset(group, RetentionPolicy.bySize(policy.maxBytes()), committed);
+        return new Marks(
+                store.retentionOffset(group, policy, finished),
+                bySize,
+                wanted > bySize ? wanted : 0);
     }
 
     /**
@@ -136,10 +177,20 @@ public final class PartitionTrims {
         }
     }
 
-    private void retain(long from) {
-        if (holder() != null) {
-            return; // tiering has begun during the search
+    private void retain(Marks marks) {
+        if (holder() != null || partition.isClosed()) {
+            return; // tiering has begun during the search, or the partition is gone
         }
+        // A seek or a new holder may have come during the search.
+        long from = Math.max(marks.bySize, marks.free <= hold.finishedEnd() ? marks.free : 0);
+        if (partition.isServing() && marks.bySize > 0) {
+            hold.deleting(allowed(marks.bySize));
+        }
+        retain(from);
+        hold.expired(marks.expired);
+    }
+
+    private void retain(long from) {
         if (partition.dormancy().isStandIn()
                 && partition.visible().beforeStarts(from) > partition.log().lowMark()) {
             partition.dormancy().wake();

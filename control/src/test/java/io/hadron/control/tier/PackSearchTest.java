@@ -79,8 +79,22 @@ class PackSearchTest {
         assertThat(retain(-1, Long.MIN_VALUE)).isEqualTo(20);
     }
 
+    @Test
+    void ageStopsAtThePackOfANeededRecordAndSizeDoesNot() {
+        long pack = partition.packs(10, 2, 1).packs.getLast().extent().bytes();
+        assertThat(retain(NEVER, 500, 0)).isZero();
+        assertThat(retain(NEVER, 500, 7)).isEqualTo(6);
+        assertThat(retain(NEVER, 500, 8)).isEqualTo(8);
+        assertThat(retain(NEVER, 500, 20)).isEqualTo(20);
+        assertThat(retain(3 * pack, 500, 7)).isEqualTo(14);
+    }
+
     private long retain(long maxBytes, long keptFromMs) {
-        PackRetention retention = new PackRetention(maxBytes, keptFromMs, 1_000);
+        return retain(maxBytes, keptFromMs, Long.MAX_VALUE);
+    }
+
+    private long retain(long maxBytes, long keptFromMs, long neededFrom) {
+        PackRetention retention = new PackRetention(maxBytes, keptFromMs, 1_000, neededFrom);
         PackCut cut = rig.found(then -> rig.reads.retain(partition.log(), retention, then));
         assertThat(retention.keeps(cut, partition.log().newest())).isTrue();
         return cut.first();

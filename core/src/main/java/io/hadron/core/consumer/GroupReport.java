@@ -183,6 +183,24 @@ public final class GroupReport {
         return group.heldBack().lanes().blocked(limit);
     }
 
+    /**
+     * Returns the first offset whose record the group still needs. Delayed messages and the dead
+     * letters from before a seek are not outstanding, but they are read again too.
+     */
+    public long neededFrom() {
+        long first = oldestOutstanding();
+        for (DeadLetterRun run : group.letters().runs()) {
+            first = Math.min(first, run.offsets().from());
+        }
+        WaitingRuns delayed = group.heldBack().delayed();
+        return delayed.isEmpty() ? first : Math.min(first, delayed.first());
+    }
+
+    /** The messages that were deleted before the group had finished them. */
+    public long trimmedCount() {
+        return group.tally().get(GroupTally.Count.TRIMMED);
+    }
+
     long oldestOutstanding() {
         long[] oldest = {group.waiting().isEmpty() ? group.head() : group.waiting().first()};
         group.inFlight().forEach(d -> oldest[0] = Math.min(oldest[0], d.firstLive()));

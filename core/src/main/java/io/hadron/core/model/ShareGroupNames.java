@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public final class ShareGroupNames {
     public static final String LABEL = "kafka/share-group";
 
+    /** Marks a group that a member of a share group has created. */
+    public static final String CREATED_LABEL = "kafka/group";
+
     private static final int SUFFIX_LENGTH = ".1a2b3c4d".length();
 
     private ShareGroupNames() {}

@@ -9,8 +9,9 @@ package io.hadron.core.tier;
  *     negative; {@link Long#MAX_VALUE} = no limit
  * @param keptFromMs {@link Long#MIN_VALUE} = no limit
  * @param wrongAfterMs a control batch with a later time keeps nothing
+ * @param neededFrom age deletes no pack with this offset or a later one
  */
-public record PackRetention(long maxBytes, long keptFromMs, long wrongAfterMs) {
+public record PackRetention(long maxBytes, long keptFromMs, long wrongAfterMs, long neededFrom) {
     /** Whether nothing expires in a log that begins at this cut. Needs no catalog. */
     public boolean keeps(PackCut start, PackRef newest) {
         Extent rest = start.rest();
@@ -20,6 +21,6 @@ public record PackRetention(long maxBytes, long keptFromMs, long wrongAfterMs) {
     /** Whether the deletion ends within these batches, which bring the totals to {@code after}. */
     public boolean keeps(Extent batches, Totals after, PackRef newest) {
         return newest.totals().bytes() - after.bytes() < maxBytes
-                && batches.isYoung(keptFromMs, wrongAfterMs);
+                && (batches.isYoung(keptFromMs, wrongAfterMs) || batches.end() > neededFrom);
     }
 }

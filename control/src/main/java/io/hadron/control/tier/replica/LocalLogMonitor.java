@@ -33,8 +33,18 @@ final class LocalLogMonitor {
     private boolean measuring;
     private @Nullable Result last;
 
-    /** A survey, with the state for which it was made. */
-    private record Result(LogSurvey survey, Retention retention, TierRow row, long localBytes) {}
+    /** The last hold inside the packs for which this stand-in has woken the partition. */
+    private @Nullable HeldPacks woken;
+
+    /**
+     * A survey, with the state for which it was made.
+     *
+     * @param expiredEnd the mark of {@code retention.time} as if there were no holders, or 0
+     */
+    private record Result(
+            LogSurvey survey, Retention retention, TierRow row, long localBytes, long expiredEnd) {}
+
+    private record HeldPacks(long first, long neededFrom) {}
 
     LocalLogMonitor(StreamController partition, ReplicaTier tier, Executor diskReads) {
         this.partition = partition;
@@ -98,21 +108,26 @@ final class LocalLogMonitor {
         long group = partition.log().group();
         long end = partition.log().committedEnd();
         long ready = partition.trims().allowed(end);
+        long finished = partition.trims().hold().finishedEnd();
         measuring = true;
         diskReads.execute(() -> {
             try {
                 long localBytes = store.bounds(group).sizeBytes();
                 long pending = store.bytesFrom(group, row.tierEnd());
+                LogSurvey.Marks exceeded = marks(total, end);
+                long free =
+                        exceeded.byTime() <= finished
+                                ? exceeded.byTime()
+                                : marks(total, finished).byTime();
                 LogSurvey survey =
                         new LogSurvey(
                                 row.tierEnd(),
                                 pending,
                                 Math.max(0, pending - store.bytesFrom(group, ready)),
                                 near == null ? LogSurvey.Marks.NONE : marks(near, end),
-                                marks(total, end));
-                partition
-                        .shard()
-                        .execute(() -> measured(new Result(survey, retention, row, localBytes)));
+                                new LogSurvey.Marks(exceeded.bySize(), free));
+                Result result = new Result(survey, retention, row, localBytes, exceeded.byTime());
+                partition.shard().execute(() -> measured(result));
             } catch (StoreClosedException e) {
                 return; // the node is stopping
             }
@@ -140,7 +155,9 @@ final class LocalLogMonitor {
         if (!isInCharge()) {
             return;
         }
+        PackRetention packs = packRetention(result.survey);
         if (!result.retention.equals(partition.spec().retention())
+                || result.survey.total().byTime() > packs.neededFrom()
                 || result.row.tierEnd() != tier.wantedRow().tierEnd()) {
             now();
             return;
@@ -154,9 +171,26 @@ final class LocalLogMonitor {
                 soon();
             }
             watchAge(result.retention.local());
-        } else if (!partition.isServing() && needsLeader(result.survey)) {
+        } else if (!partition.isServing() && needsLeader(result.survey, packs)) {
             partition.dormancy().wake();
         }
+        partition.trims().hold().expired(expiredEnd(result, packs));
+    }
+
+    /**
+     * Returns a lower bound for the end of the expired records. The row has only the age of the
+     * oldest pack, which stays because it has the first needed record.
+     */
+    private long expiredEnd(Result result, PackRetention packs) {
+        TierRow row = tier.row();
+        if (!row.hasPacks()) {
+            return result.expiredEnd;
+        }
+        if (row.oldestMs() >= packs.keptFromMs()) {
+            return 0;
+        }
+        long needed = Math.max(packs.neededFrom(), row.first());
+        return Math.max(result.expiredEnd, needed < row.tierEnd() ? needed + 1 : 0);
     }
 
     private void watchAge(@Nullable LocalRetention local) {
@@ -167,13 +201,26 @@ final class LocalLogMonitor {
     }
 
     /** The packs cannot outgrow their size while the partition is dormant, but they age. */
-    private boolean needsLeader(LogSurvey survey) {
+    private boolean needsLeader(LogSurvey survey, PackRetention packs) {
         TierRow row = tier.row();
         return hasRecordsBelow(
                         lacksRoom()
                                 ? Long.MAX_VALUE
                                 : Math.max(survey.local().highest(), survey.expiredEnd(row)))
-                || (row.hasPacks() && row.oldestMs() < packRetention(survey).keptFromMs());
+                || (row.hasPacks() && row.oldestMs() < packs.keptFromMs() && mayFree(row, packs));
+    }
+
+    /** Only a catalog tells whether a hold begins in the oldest pack, so a leader looks once. */
+    private boolean mayFree(TierRow row, PackRetention packs) {
+        if (packs.neededFrom() >= row.tierEnd()) {
+            return true;
+        }
+        HeldPacks held = new HeldPacks(row.first(), packs.neededFrom());
+        if (packs.neededFrom() <= row.first() || held.equals(woken)) {
+            return false;
+        }
+        woken = held;
+        return true;
     }
 
     private boolean hasRecordsBelow(long mark) {
@@ -187,7 +234,8 @@ final class LocalLogMonitor {
         return new PackRetention(
                 survey.roomForPacks(policy.maxBytes()),
                 policy.minTimestampMs(),
-                policy.wrongAfterMs());
+                policy.wrongAfterMs(),
+                partition.trims().hold().finishedEnd());
     }
 
     /**

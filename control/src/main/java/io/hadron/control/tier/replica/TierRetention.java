@@ -43,6 +43,7 @@ final class TierRetention {
         long mark = partition.trims().allowed(expired);
         PackRetention retention = tier.checks().packRetention(survey);
         if (mark > row.tierEnd()) {
+            partition.trims().hold().deleting(mark);
             term.rows().want(RowRules.emptied(row, mark));
         } else if (!RowRules.mayExpire(row, retention) || isKept(row, retention)) {
             problem = null;
@@ -54,7 +55,7 @@ final class TierRetention {
                     .retain(
                             tier.packsOf(row),
                             retention,
-                            term.onShard(answer -> searched(asked, row, answer)));
+                            term.onShard(answer -> searched(asked, retention, row, answer)));
         }
     }
 
@@ -65,18 +66,26 @@ final class TierRetention {
                 && retention.keeps(kept, Objects.requireNonNull(row.newest()));
     }
 
-    private void searched(Retention asked, TierRow row, TierAnswer<PackCut> answer) {
+    private void searched(
+            Retention asked, PackRetention limits, TierRow row, TierAnswer<PackCut> answer) {
         problem =
                 row.first() == term.rows().wanted().first()
                         ? ReplicaTierReader.problemOf(answer)
                         : null;
         if (answer instanceof TierAnswer.Found<PackCut>(PackCut cut)
-                && asked.equals(partition.spec().retention())) {
+                && asked.equals(partition.spec().retention())
+                && isStillFinished(Math.min(cut.first(), limits.neededFrom()), row)) {
             searching = false;
+            partition.trims().hold().deleting(cut.first());
             apply(cut);
         } else {
             partition.shard().schedule(tier.times().retryMs(), () -> searching = false);
         }
+    }
+
+    /** A seek or a new holder may have come during the search. */
+    private boolean isStillFinished(long end, TierRow row) {
+        return end <= Math.max(row.first(), partition.trims().hold().finishedEnd());
     }
 
     private void apply(PackCut cut) {

@@ -12,6 +12,7 @@ import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.ShareGroupNames;
 import io.hadron.core.model.StartPosition;
 import io.hadron.server.api.ApiConnection;
 import io.hadron.server.api.Catalog;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record GroupConfigs(Map<String, String> stored, Map<String, String> inherited) {
     /** Marks the native groups that Kafka's members have created. */
-    public static final String SHARE_LABEL = "kafka/group";
+    public static final String SHARE_LABEL = ShareGroupNames.CREATED_LABEL;
 
     static final ConfigKeys KEYS = new ConfigKeys(GroupConfig.CONFIG_DEF.configKeys());
 

@@ -64,7 +64,7 @@ enum Play {
             case PLANNED_PROMOTION -> promote(scene);
             case FORCED_PROMOTION -> promoteByForce(scene, lateWork);
             case FORCED_RECOVERY -> recover(scene, lateWork);
-            case RETENTION -> erase(scene, "retention: {time: 1s}", "");
+            case RETENTION -> erase(scene, "retention: {time: 1s, unfinished: delete}", "");
             case COMPACTION -> {
                 scene.exposed.keySet().forEach(name -> deleteKeys(new User(scene, name)));
                 erase(scene, User.COMPACTED, "retention: {compact: true}");

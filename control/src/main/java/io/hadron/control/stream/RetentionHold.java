@@ -1,0 +1,162 @@
+package io.hadron.control.stream;
+
+import io.hadron.control.stream.PartitionListener.Position;
+import io.hadron.core.cluster.RecordHolders;
+import io.hadron.core.model.DataSize;
+import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Keeps age from deleting the records of a partition that its {@linkplain RecordHolders holders}
+ * have not finished, and reports the holders that are in the way of a limit.
+ *
+ * <p>A record is finished only if both the committed and the present progress say so: a failover
+ * may take the present one back, and a seek the committed one. A holder whose progress is unknown
+ * needs all records. Shard thread only, except for {@link #reports}.
+ */
+public final class RetentionHold {
+    /** A loss is reported for so long that somebody sees it the next morning. */
+    private static final long LOSS_SHOWN_MS = 24 * 3_600_000;
+
+    /**
+     * A holder that is in the way of a limit.
+     *
+     * @param held the records beyond the stream's time, from the holder's oldest unfinished one on
+     * @param lost all that it has lost; 0 unless the stream's size has overtaken it lately
+     */
+    public record Report(ObjectId holder, long held, long lost) {}
+
+    private final StreamController partition;
+    private final Map<ObjectId, Long> overtakenMs = new TreeMap<>();
+    private Map<ObjectId, Position> committed = Map.of();
+    private long expiredEnd;
+    private volatile List<Report> reports = List.of();
+
+    RetentionHold(StreamController partition) {
+        this.partition = partition;
+    }
+
+    private Map<ObjectId, Position> positions() {
+        PartitionListener consumers = partition.watchers().listener();
+        Map<ObjectId, Position> positions = new TreeMap<>();
+        for (SchemaObject holder :
+                RecordHolders.of(
+                        partition.metadata(),
+                        partition.place().stream(),
+                        partition.spec().retention())) {
+            positions.put(
+                    holder.id(),
+                    consumers == null ? Position.UNKNOWN : consumers.positionOf(holder.id()));
+        }
+        return positions;
+    }
+
+    /**
+     * Learns the committed progress, for the leader or the stand-in.
+     *
+     * @param released runs on the shard if expired records have waited for that progress
+     */
+    void renew(Runnable released) {
+        Map<ObjectId, Position> present = positions();
+        PartitionListener consumers = partition.watchers().listener();
+        overtakenMs.keySet().retainAll(present.keySet());
+        if (present.isEmpty()) {
+            clear();
+        } else if (consumers != null
+                && partition.spec().retention().time() != null
+                && !present.equals(committed)) {
+            consumers.whenCommitted(() -> {
+                committed = present;
+                if (expiredEnd > partition.firstOffset()) {
+                    partition.shard().execute(released);
+                }
+            });
+        }
+    }
+
+    /** Forgets the progress, since another replica is in charge. */
+    void clear() {
+        committed = Map.of();
+        expiredEnd = 0;
+        reports = List.of();
+    }
+
+    /** Returns the offset below which age may delete; {@link Long#MAX_VALUE} without holders. */
+    public long finishedEnd() {
+        long end = Long.MAX_VALUE;
+        for (Map.Entry<ObjectId, Position> holder : positions().entrySet()) {
+            Position durable = committed.getOrDefault(holder.getKey(), Position.UNKNOWN);
+            end = Math.min(end, Math.min(durable.neededFrom(), holder.getValue().neededFrom()));
+        }
+        return Math.max(0, end);
+    }
+
+    /** Retention is about to delete the records below an offset. Only size passes a holder. */
+    public void deleting(long mark) {
+        if (mark > partition.firstOffset()) {
+            positions()
+                    .forEach((holder, position) -> {
+                        if (recordsBelow(mark, position) > 0) {
+                            overtakenMs.put(holder, partition.clock().millis());
+                        }
+                    });
+        }
+    }
+
+    /** The records below this offset are beyond the stream's time; 0 = none is held. */
+    public void expired(long end) {
+        expiredEnd = end;
+        // The groups count the records of a trim at the end of its turn.
+        partition.shard().atTurnEnd(this::report);
+    }
+
+    private void report() {
+        if (partition.isClosed()) {
+            return;
+        }
+        List<Report> found = new ArrayList<>();
+        positions()
+                .forEach((holder, position) -> {
+                    long held = recordsBelow(expiredEnd, position);
+                    long lost = isOvertaken(holder, position) ? position.lost() : 0;
+                    if (held > 0 || lost > 0) {
+                        found.add(new Report(holder, held, lost));
+                    }
+                });
+        reports = List.copyOf(found);
+    }
+
+    /** A group without members passes no term start or marker, and needs neither. */
+    private long recordsBelow(long end, Position position) {
+        long from = Math.max(position.neededFrom(), partition.firstOffset());
+        return position.equals(Position.UNKNOWN) || from >= end
+                ? 0
+                : Math.max(0, partition.visible().recordsBetween(from, end));
+    }
+
+    /** The time of a loss is not stored. A later leader knows the victim by its place. */
+    private boolean isOvertaken(ObjectId holder, Position position) {
+        Long atMs = overtakenMs.get(holder);
+        return (atMs != null && partition.clock().millis() - atMs < LOSS_SHOWN_MS)
+                || (position.lost() > 0
+                        && position.neededFrom() <= partition.firstOffset()
+                        && isFull());
+    }
+
+    /** Size deletes whole batches and packs, so a full partition may be well below it. */
+    private boolean isFull() {
+        DataSize size = partition.spec().retention().size();
+        PartitionTier tier = partition.tier();
+        long bytes = partition.shard().store().bounds(partition.log().group()).sizeBytes();
+        return size != null && bytes + (tier == null ? 0 : tier.row().bytes()) > size.bytes() / 2;
+    }
+
+    /** Returns the holders that were in the way at the last check of retention. Thread-safe. */
+    public List<Report> reports() {
+        return reports;
+    }
+}
