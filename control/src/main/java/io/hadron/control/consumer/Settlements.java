@@ -4,6 +4,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.RecordHolders;
 import io.hadron.core.consumer.model.ConsumerInput;
 import io.hadron.core.consumer.model.ConsumerLimits;
 import io.hadron.core.consumer.model.ConsumerOutcome;
@@ -85,7 +86,11 @@ public final class Settlements {
                 .leader()
                 .step(
                         new ConsumerInput.Settle(
-                                channel.group(), member, items, laterWithinMs(channel), keptMs()),
+                                channel.group(),
+                                member,
+                                items,
+                                laterWithinMs(channel),
+                                keptMs(channel)),
                         new ConsumerReply() {
                             @Override
                             public long commitWithinMs() {
@@ -133,11 +138,18 @@ public final class Settlements {
                 : group.spec().commitWithin().toMillis();
     }
 
-    private long keptMs() {
-        var partition = controller.partition();
-        SchemaObject.StreamInfo stream = partition.metadata().stream(partition.place().name());
+    /** Returns the age at which the stream deletes the group's unfinished messages. */
+    private long keptMs(DeliveryChannel channel) {
+        MetadataView view = controller.partition().metadata();
+        SchemaObject.StreamInfo stream = view.stream(controller.partition().place().name());
         Duration kept = stream == null ? null : stream.spec().retention().time();
-        return kept == null ? Long.MAX_VALUE : kept.toMillis();
+        if (kept == null) {
+            return Long.MAX_VALUE;
+        }
+        SchemaObject.GroupInfo group = view.group(channel.group());
+        return group != null && RecordHolders.includes(view, group)
+                ? Long.MAX_VALUE
+                : kept.toMillis();
     }
 
     private long laterWithinMs(DeliveryChannel channel) {

@@ -1,5 +1,7 @@
 package io.hadron.control.pipeline;
 
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.RecordHolders;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.Timestamps;
 import io.hadron.core.partition.TimestampWindow;
@@ -25,7 +27,7 @@ final class OutputTimes {
 
     /** Returns why an output must be refused, or null. */
     static @Nullable String problemOf(
-            ByteBuffer output, SchemaObject.StreamInfo stream, long nowMs) {
+            ByteBuffer output, SchemaObject.StreamInfo stream, MetadataView view, long nowMs) {
         long retentionMs = retentionMs(stream);
         Timestamps rules = stream.spec().timestamps();
         BatchView batch = BatchView.of(output.slice(), 0);
@@ -45,6 +47,9 @@ final class OutputTimes {
         return due == null
                 ? null
                 : RecordTime.problemOfDelay(
-                        ReservedHeaders.number(due), timestamp, retentionMs, nowMs);
+                        ReservedHeaders.number(due),
+                        timestamp,
+                        RecordHolders.exist(view, stream) ? 0 : retentionMs,
+                        nowMs);
     }
 }

@@ -2,6 +2,7 @@ package io.hadron.control.pipeline;
 
 import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.RecordHolders;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.decide.AssignedTask;
@@ -75,8 +76,11 @@ record TaskPushes(ConnectedWorker worker, PipelineWriter writer) {
                     OutputTarget.newBuilder().setOptional(output.optional()).setMany(output.many());
             QualifiedName stream = output.stream();
             if (stream != null) {
+                var info = metadata.stream(stream);
                 target.setStream(stream.toString())
-                        .setRetentionMs(OutputTimes.retentionMs(metadata.stream(stream)));
+                        .setCompacted(info != null && info.spec().retention().compact())
+                        .setRetentionMs(OutputTimes.retentionMs(info))
+                        .setHasHolders(RecordHolders.exist(metadata, info));
             }
             shape.addOutputs(output.name()).addTargets(target);
         }

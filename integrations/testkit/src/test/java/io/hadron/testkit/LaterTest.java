@@ -148,10 +148,10 @@ class LaterTest extends LocalTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 40})
-    void aMessageIsNotPostponedBeyondItsRetention(int hours) {
+    void aMessageIsNotPostponedBeyondARetentionThatDeletesIt(int hours) {
         hadron.applyYaml(
                 """
-                {kind: Stream, metadata: {name: brief}, spec: {retention: {time: 1d}}}
+                {kind: Stream, metadata: {name: brief}, spec: {retention: {time: 1d, unfinished: delete}}}
                 ---
                 {kind: Group, metadata: {name: g}, spec: {stream: brief, deadLetter: letters}}
                 """);
@@ -163,6 +163,29 @@ class LaterTest extends LocalTest {
                 .singleElement()
                 .asString()
                 .contains("retention.time");
+    }
+
+    @Test
+    void aMessageIsPostponedBeyondARetentionThatKeepsIt() {
+        hadron.applyYaml(
+                """
+                {kind: Stream, metadata: {name: brief}, spec: {retention: {time: 1h}}}
+                ---
+                {kind: Group, metadata: {name: g}, spec: {stream: brief, deadLetter: letters}}
+                """);
+        List<String> got = new CopyOnWriteArrayList<>();
+        hadron.subscription("brief")
+                .group("g")
+                .handle(message -> {
+                    got.add(message.valueText());
+                    return got.size() == 1 ? Outcome.later(Duration.ofHours(4)) : Outcome.ack();
+                });
+        hadron.publish("brief", Event.record("k", "v"));
+        hadron.advance(Duration.ofHours(2));
+        assertThat(got).containsExactly("v");
+        hadron.advance(Duration.ofHours(4));
+        assertThat(got).containsExactly("v", "v");
+        assertThat(values("letters")).isEmpty();
     }
 
     @ParameterizedTest

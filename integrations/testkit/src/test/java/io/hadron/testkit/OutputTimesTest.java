@@ -66,6 +66,14 @@ class OutputTimesTest extends LocalTest {
     }
 
     @Test
+    void aGroupKeepsAnOutputThatIsDelayedBeyondTheRetention() {
+        keep("1h");
+        hadron.applyYaml("{kind: Group, metadata: {name: mails}, spec: {stream: short}}");
+        assertThat(stateWith(() -> EVENT.deliverAfter(Duration.ofDays(1)))).isEqualTo("DONE");
+        assertThat(values("short")).containsExactly("v");
+    }
+
+    @Test
     void theNodeRefusesWhatTheWorkerCannotKnow() {
         keep("2d");
         pipeline(

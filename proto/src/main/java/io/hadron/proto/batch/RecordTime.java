@@ -20,7 +20,9 @@ public final class RecordTime {
 
     /** The advice for a delay that outlasts the record. */
     public static final String SHORTER_DELAY =
-            "Choose a shorter delay, or raise the stream's retention.time.";
+            "Choose a shorter delay, or raise the stream's retention.time. From feature level 20"
+                    + " on, a group or a pipeline keeps the record until it is due, unless the"
+                    + " stream has retention.unfinished: delete.";
 
     private RecordTime() {}
 
@@ -28,7 +30,7 @@ public final class RecordTime {
      * Returns why a delayed record might never be delivered, or null.
      *
      * @param dueMs the header {@link ReservedHeaders#DELIVER_AT}; negative if it is no number
-     * @param retentionMs 0 = the stream does not delete by age
+     * @param retentionMs 0 = age does not delete the record before it is delivered
      */
     public static @Nullable String problemOfDelay(
             long dueMs, long timestampMs, long retentionMs, long nowMs) {

@@ -10,6 +10,8 @@ import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
 import io.hadron.control.stream.TransactionClaim;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.RecordHolders;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.AppendRefusal;
@@ -172,19 +174,22 @@ public final class PartitionWrites {
         }
         ProducerBatchChecks.checkKeys(bytes, place, spec);
         node.oldRecords.checkForeign(place, batch.maxTimestampMs());
-        checkDelays(BatchView.of(bytes, 0), spec);
+        checkDelays(BatchView.of(bytes, 0), place, spec);
         return batch;
     }
 
     /** Hadron's own client makes this check before it sends. */
-    private static void checkDelays(BatchView batch, StreamSpec spec) throws RequestFailure {
+    private void checkDelays(BatchView batch, PartitionPlace place, StreamSpec spec)
+            throws RequestFailure {
         if (!batch.hasDelays()) {
             return;
         }
         Duration retention = spec.retention().time();
         boolean byArrival =
                 spec.timestamps().broker() || BatchTimes.isUndated(batch.maxTimestamp());
-        long retentionMs = retention == null ? 0 : retention.toMillis();
+        MetadataView view = node.lookup.metadata().get();
+        boolean held = RecordHolders.exist(view, view.stream(place.stream()));
+        long retentionMs = retention == null || held ? 0 : retention.toMillis();
         long nowMs = System.currentTimeMillis();
         BatchReader records = BatchRecords.open(batch);
         while (records.next()) {

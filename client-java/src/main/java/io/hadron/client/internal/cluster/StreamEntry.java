@@ -154,6 +154,7 @@ final class StreamEntry {
                 before.toBuilder()
                         .setMaxRecordBytes(news.getMaxRecordBytes())
                         .setRetentionMs(news.getRetentionMs())
+                        .setHasHolders(news.getHasHolders())
                         .setCompacted(news.getCompacted())
                         .setBrokerTimestamps(news.getBrokerTimestamps());
         BitSet changed = new BitSet();
@@ -178,6 +179,7 @@ final class StreamEntry {
     private static boolean sameSettings(StreamInfo one, StreamInfo other) {
         return one.getMaxRecordBytes() == other.getMaxRecordBytes()
                 && one.getRetentionMs() == other.getRetentionMs()
+                && one.getHasHolders() == other.getHasHolders()
                 && one.getCompacted() == other.getCompacted()
                 && one.getBrokerTimestamps() == other.getBrokerTimestamps();
     }

@@ -89,7 +89,8 @@ final class OutputRecords {
                         event,
                         () -> id(task, output, position),
                         event.type() == null ? "" : "/" + task.pipeline() + "/" + task.stage());
-        return SingleRecords.write(stream.timeOf(event, target.getRetentionMs()), event, headers);
+        long timestamp = stream.timeOf(event, target.getRetentionMs(), target.getHasHolders());
+        return SingleRecords.write(timestamp, event, headers);
     }
 
     /**

@@ -157,16 +157,22 @@ public final class RecordRules {
      */
     public long timeOf(Event event, StreamLimits limits) {
         if (!limits.brokerTimestamps()) {
-            return timeOf(event, limits.retentionMs());
+            return timeOf(event, limits.retentionMs(), limits.held());
         }
-        long now = withCheckedDelay(event, clock.millis(), limits.retentionMs());
+        long now =
+                withCheckedDelay(event, clock.millis(), limits.held() ? 0 : limits.retentionMs());
         // The stream may have returned to the producer's timestamps a moment ago.
         return event.timestamp() == Event.NOW ? now : event.timestamp();
     }
 
-    /** As {@link #timeOf(Event, StreamLimits)}; a retention of 0 deletes nothing. */
-    public long timeOf(Event event, long retentionMs) {
-        return withCheckedDelay(event, checkedTimestamp(event, retentionMs), retentionMs);
+    /**
+     * As {@link #timeOf(Event, StreamLimits)}; a retention of 0 deletes nothing.
+     *
+     * @param held whether a consumer keeps a delayed record beyond the retention
+     */
+    public long timeOf(Event event, long retentionMs, boolean held) {
+        return withCheckedDelay(
+                event, checkedTimestamp(event, retentionMs), held ? 0 : retentionMs);
     }
 
     private long withCheckedDelay(Event event, long timestamp, long retentionMs) {
@@ -235,7 +241,8 @@ public final class RecordRules {
                 + Instant.ofEpochMilli(timestamp)
                 + " is older than the stream keeps records ("
                 + Duration.ofMillis(retention)
-                + "), so it is deleted soon after it is published";
+                + "), so it is deleted soon after it is published, unless a group or a pipeline"
+                + " holds it";
     }
 
     private void tell(String notice) {

@@ -10,6 +10,7 @@ import io.hadron.proto.wire.StreamInfo;
  * @param plainBytes largest key and value, together, of a record without headers that needs no
  *     further checks
  * @param retentionMs age at which records are deleted; 0 = records are not deleted by age
+ * @param held whether age spares the records that a group or a pipeline has not finished
  * @param compacted whether records need a key, and cannot be delayed
  * @param brokerTimestamps whether the time of arrival replaces the timestamps of records
  */
@@ -18,6 +19,7 @@ public record StreamLimits(
         int maxBatchBytes,
         int plainBytes,
         long retentionMs,
+        boolean held,
         boolean compacted,
         boolean brokerTimestamps) {
     private static final int OVERHEAD = 128;
@@ -37,6 +39,7 @@ public record StreamLimits(
                 batch,
                 Math.max(0, plain),
                 stream.getRetentionMs(),
+                stream.getHasHolders(),
                 stream.getCompacted(),
                 stream.getBrokerTimestamps());
     }
@@ -48,6 +51,7 @@ public record StreamLimits(
                 Integer.MAX_VALUE,
                 plainBytes,
                 retentionMs,
+                held,
                 compacted,
                 brokerTimestamps);
     }

@@ -2,6 +2,7 @@ package io.hadron.server.api.leaders;
 
 import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.RecordHolders;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.Dedupe;
@@ -80,6 +81,7 @@ public record LeaderListing(MetadataView view, int maxRecordBytes, String listen
                                                 stream.spec().maxRecordSize().bytes()));
         Duration kept = stream.spec().retention().time();
         info.setRetentionMs(kept == null ? 0 : kept.toMillis());
+        info.setHasHolders(kept != null && RecordHolders.exist(view, stream));
         info.setCompacted(stream.spec().retention().compact());
         info.setBrokerTimestamps(stream.spec().timestamps().broker());
         info.setDense(stream.spec().isDense());

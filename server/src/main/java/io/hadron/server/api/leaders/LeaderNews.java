@@ -85,13 +85,20 @@ public final class LeaderNews {
         List<PartitionInfo> partitions = partitions(stream.id());
         boolean sameSettings =
                 was != null
-                        && (was.spec().equals(stream.spec())
+                        && ((was.spec().equals(stream.spec()) && hasSameHolders(stream))
                                 || before.settings(was)
                                         .build()
                                         .equals(now.settings(stream).build()));
         return partitions.isEmpty() && sameSettings && !newAddresses
                 ? null
                 : push().addStreams(now.settings(stream).addAllPartitions(partitions)).build();
+    }
+
+    /** False if a group or a pipeline may have begun or ceased to hold the stream's records. */
+    private boolean hasSameHolders(SchemaObject.StreamInfo stream) {
+        return stream.spec().retention().time() == null
+                || (before.view().schemaVersion() == now.view().schemaVersion()
+                        && before.view().featureLevel() == now.view().featureLevel());
     }
 
     /** The same push for a client that expects all nodes each time. */
