@@ -121,6 +121,19 @@ groups:
         annotations:
           summary: "A schedule publishes no events. See hadron describe Schedule/{{ $labels.namespace }}/{{ $labels.schedule }}."
 
+      - alert: HadronRecordsHeld
+        expr: sum by (namespace, stream, holder) (hadron_retention_held_records) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "A consumer keeps records beyond their time, so its stream grows. See hadron describe {{ $labels.holder }}."
+
+      - alert: HadronRecordsLost
+        expr: sum by (namespace, stream, holder) (hadron_retention_lost_records) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The retention.size of a stream has deleted unfinished records. See hadron describe {{ $labels.holder }}."
+
       - alert: HadronTierProblem
         expr: sum by (namespace, stream) (hadron_tier_problems) > 0
         for: 5m

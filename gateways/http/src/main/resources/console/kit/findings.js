@@ -27,6 +27,8 @@ const LISTS = new Map([
   ['no-worker', '/pipelines'],
   ['stuck-schedule', '/schedules'],
   ['skipped-times', '/schedules'],
+  ['held-records', '/streams'],
+  ['lost-records', '/streams'],
   ['tier-unreachable', '/streams'],
   ['tier-damaged', '/streams'],
   ['tier-conflict', '/streams'],
@@ -46,6 +48,9 @@ const LISTS = new Map([
   ['lost-offsets', '/links'],
   ['stray-records', '/links'],
 ]);
+
+// These findings are about a consumer, and also belong on the page of its stream.
+const HOLDS = ['held-records', 'lost-records'];
 
 const Context = createContext(/** @type {Report} */ ({}));
 
@@ -99,7 +104,8 @@ export function remedyOf({ kind, object, stage, stream, partition, offset }) {
 /** @param {{object: string}} props such as `Stream/shop/orders` */
 export function Findings({ object }) {
   const { findings = [] } = useFindings();
-  return findings.filter((finding) => finding.object === object)
+  return findings
+    .filter((each) => each.object === object || (HOLDS.includes(each.kind) && `Stream/${each.stream}` === object))
     .map((finding) => html`<${FindingNotice} finding=${finding} />`);
 }
 

@@ -8,10 +8,12 @@ import io.hadron.cli.session.Session;
 import io.hadron.cli.table.Column;
 import io.hadron.cli.table.Table;
 import io.hadron.client.StartAt;
+import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.KafkaGroupName;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Report;
 import io.hadron.operations.data.Starts;
+import io.hadron.operations.finding.HoldFindings;
 import io.hadron.operations.group.DeletedGroup;
 import io.hadron.operations.group.GroupDetails;
 import io.hadron.operations.group.GroupFigures;
@@ -101,6 +103,8 @@ public final class GroupCommand {
             }
             Report<GroupDetails> found = GroupOperations.describe(session, session.group(group));
             ShareGroupTopics.sayOthers(session, found.json().namespace(), found.json().name());
+            HoldFindings.say(
+                    session, new ObjectRef("Group", found.json().namespace(), found.json().name()));
             return print(session, found);
         }
     }

@@ -19,6 +19,7 @@ import io.hadron.ddl.SpecView;
 import io.hadron.operations.Figures;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.finding.HoldFindings;
 import io.hadron.operations.schema.NamespaceStatus;
 import io.hadron.operations.schema.ObjectDetails;
 import io.hadron.operations.schema.ObjectOperations;
@@ -58,8 +59,9 @@ public final class DescribeCommand extends CliCommand {
             throw OperationFailure.usage(
                     "describe takes one object", "hadron describe Stream/shop/orders");
         }
-        session.output()
-                .object(ObjectOperations.describe(session, refs.getFirst()), DescribeCommand::text);
+        ObjectDetails details = ObjectOperations.describe(session, refs.getFirst());
+        HoldFindings.say(session, refs.getFirst());
+        session.output().object(details, DescribeCommand::text);
         return ExitCode.OK;
     }
 

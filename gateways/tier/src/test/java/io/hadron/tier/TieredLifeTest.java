@@ -9,9 +9,11 @@ import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.NodeMode;
+import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.TierCalls;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,27 @@ class TieredLifeTest {
             awaitMoved(cluster, "late", late);
             until(() -> status(cluster, "brief").first() > brief && cluster.packs().size() == 1);
             assertThat(read(cluster, "late", 1).getFirst()).endsWith("-" + late + " a");
+        }
+    }
+
+    @Test
+    void aGroupHoldsExpiredPacksWithoutKeepingThePartitionAwake() {
+        try (var cluster = new TieredCluster(1, "cluster.dormantAfter=1s")) {
+            cluster.apply("Stream", "held", "retention: {time: 2s, local: {time: 1s}}");
+            cluster.apply("Group", "away", "stream: held");
+            long offset = publish(cluster, "held", "a");
+            awaitMoved(cluster, "held", offset);
+            until(() -> !ClientTools.of(cluster.admin()).causes().holds("").isEmpty());
+            cluster.awaitDormant("held");
+            cluster.restart(1);
+
+            until(() -> !ClientTools.of(cluster.admin()).causes().holds("").isEmpty());
+            assertThat(cluster.admin().dormantPartitions(new ObjectRef("Stream", "default", "held")))
+                    .hasSize(1);
+            try (var consumer = cluster.client().subscription("held").group("away").open()) {
+                Objects.requireNonNull(consumer.poll(PATIENCE)).ackAndWait();
+            }
+            until(() -> status(cluster, "held").first() > offset);
         }
     }
 

@@ -62,6 +62,8 @@ public record Finding(
         TIER_OWNER,
         TIER_UNSEEN,
         TIER_BEHIND,
+        LOST_RECORDS,
+        HELD_RECORDS,
         LOW_DISK,
         DISK_QUOTA,
         NO_KAFKA_LISTENER,

@@ -108,6 +108,7 @@ public final class Findings {
                 deadline.begin(() ->
                         StreamFindings.of(
                                 ClientTools.of(admin).causes().hazardousStreams(namespace))));
+        checks.put("Held records", deadline.begin(() -> HoldFindings.of(admin, namespace)));
         checks.put("The tier", deadline.begin(() -> TierFindings.of(admin, namespace)));
         checks.put("Mirrors", deadline.begin(() -> MirrorFindings.of(admin, namespace)));
         checks.put("Workers", deadline.begin(() -> WorkFindings.ofWorkers(letters, namespace)));

@@ -10,12 +10,14 @@ import io.hadron.core.model.NodeId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.proto.wire.Failure;
+import io.hadron.proto.wire.RecordHold;
 import io.hadron.proto.wire.ScheduleStatus;
 import io.hadron.raft.ClusterController;
 import io.hadron.server.api.access.Policy;
 import io.hadron.server.api.access.RolePolicy;
 import io.hadron.server.api.access.WouldRefuse;
 import io.hadron.server.api.calls.ServingWaiter;
+import io.hadron.server.api.group.HoldSurvey;
 import io.hadron.server.api.schema.SystemStreamCreator;
 import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.cluster.ClusterSight;
@@ -115,6 +117,11 @@ public final class Api {
     /** Returns the status of the schedules that this node leads. Blocks. */
     public Map<QualifiedName, ScheduleStatus> ledSchedules() {
         return handlers.schedules.led();
+    }
+
+    /** Returns the holders that are in the way of retention on this node's partitions. */
+    public List<RecordHold> ledHolds() {
+        return new HoldSurvey(handlers.groups.backlogs()).local("");
     }
 
     public MirrorImports mirrorImports() {

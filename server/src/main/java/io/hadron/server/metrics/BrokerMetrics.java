@@ -4,6 +4,7 @@ import io.hadron.control.quota.DiskQuotas;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.proto.wire.MirrorStatus;
+import io.hadron.proto.wire.RecordHold;
 import io.hadron.proto.wire.ScheduleStatus;
 import io.hadron.proto.wire.TierPartitionStatus;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -95,6 +96,11 @@ public final class BrokerMetrics implements AutoCloseable {
 
     public void schedules(Supplier<Map<QualifiedName, ScheduleStatus>> source) {
         schedules.source = source;
+    }
+
+    /** Registers the meters of the consumers that are in the way of retention. */
+    public void holds(Supplier<List<RecordHold>> led) {
+        registry.getPrometheusRegistry().register(new HoldCollector(led));
     }
 
     /** Registers the meters of a node with a tier. No source may wait for the bucket. */

@@ -413,6 +413,7 @@ public final class HadronNode implements AutoCloseable {
         metrics.byStream().source(new StreamSample(partitions, store));
         metrics.pipelines().source(new PipelineSample(partitions));
         metrics.schedules(api::ledSchedules);
+        metrics.holds(api::ledHolds);
         var tier = partitions.tier();
         if (tier != null) {
             var led = new LedTiers(identity.self(), controller::metadata, partitions);

@@ -10,6 +10,8 @@ import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.ChangeResponse;
 import io.hadron.proto.wire.GetRequest;
 import io.hadron.proto.wire.GetResponse;
+import io.hadron.proto.wire.GroupListRequest;
+import io.hadron.proto.wire.GroupListResponse;
 import io.hadron.proto.wire.KafkaGroupListRequest;
 import io.hadron.proto.wire.SecurityRequest;
 import io.hadron.proto.wire.SecurityResponse;
@@ -45,6 +47,24 @@ public final class CauseCalls {
     /** As {@link #groups}, with exactly one group. */
     public SurveyedGroups group(String name) {
         return new GroupCalls(lane).surveyedOne(name);
+    }
+
+    /** Lists the worst holds of a namespace; empty = of all. An older node names none. */
+    public List<HeldRecords> holds(String namespace) {
+        GroupListRequest request =
+                GroupListRequest.newBuilder().setNamespace(namespace).setHolds(true).build();
+        return calls
+                .call(Method.GROUP_LIST, request, GroupListResponse.parser())
+                .getHoldsList()
+                .stream()
+                .map(hold ->
+                        new HeldRecords(
+                                hold.getHolder(),
+                                hold.getStream(),
+                                hold.getHeld(),
+                                hold.getLost(),
+                                hold.getFollowing()))
+                .toList();
     }
 
     /** Lists the streams of a namespace that may need a finding; empty = of all. */

@@ -91,6 +91,10 @@ public final class GroupAnswers {
     public GroupListResponse list(GroupListRequest request, Guard guard)
             throws RequestFailure, InterruptedException {
         GroupListResponse.Builder response = GroupListResponse.newBuilder();
+        if (request.getHolds()) {
+            return response.addAllHolds(new HoldSurvey(backlogs).all(request.getNamespace(), guard))
+                    .build();
+        }
         long begunNanos = System.nanoTime();
         for (GroupInfo group : metadata.get().groups()) {
             String namespace = group.name().namespace().value();
@@ -368,7 +372,7 @@ public final class GroupAnswers {
         GroupPartitionAnswers<GroupPartition> figures = rounds.figures(group, -1, patienceMs);
         return GroupWireCodec.info(
                 group,
-                metadata.get().stream(group.streamId()),
+                metadata.get(),
                 figures.without(rounds.outdated(group, cluster.missing())).without(without));
     }
 

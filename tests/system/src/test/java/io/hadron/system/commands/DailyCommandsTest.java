@@ -240,11 +240,12 @@ class DailyCommandsTest {
                 Files.readString(Path.of("../../deploy/prometheus/alerts.yaml"))
                         + Files.readString(Path.of("../../deploy/grafana/hadron.json"));
         // A single node has no peers. PipelineGaugesTest checks the metrics of stages, TlsNodeTest
-        // those of a secured node, LinkTest those of mirrors, TierCommandsTest those of the tier.
+        // those of a secured node, LinkTest those of mirrors, TierCommandsTest those of the tier,
+        // and HeldRecordsTest those of retention.
         assertThat(metrics().lines().map(line -> line.split("[ {]")[0]).distinct())
                 .containsAll(
                         Pattern.compile(
-                                        "hadron_(?!peer_up|tls_|auth_stale|mirror_|stage_|pipeline_|schedule_|tier_)\\w+")
+                                        "hadron_(?!peer_up|tls_|auth_stale|mirror_|stage_|pipeline_|schedule_|tier_|retention_)\\w+")
                                 .matcher(files)
                                 .results()
                                 .map(MatchResult::group)
