@@ -22,7 +22,10 @@ public record GroupOptions(
         @Nullable String deadLetter) {
     /** Order in which the group's messages are processed. */
     public enum Ordering {
-        /** Messages are processed in parallel. */
+        /**
+         * Asks for no order. Messages are processed in parallel, unless the stream is compacted:
+         * there a group keeps the order of keys until its document says {@code ordering: none}.
+         */
         NONE,
         /**
          * Messages with the same key are processed one after the other. A failing message holds up

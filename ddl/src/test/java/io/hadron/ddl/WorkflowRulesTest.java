@@ -6,6 +6,7 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.machine.FeatureLevelGate;
 import io.hadron.core.cluster.machine.MetadataMachine;
+import io.hadron.core.cluster.planner.DocumentDefaults;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.FeatureLevel;
@@ -152,7 +153,8 @@ class WorkflowRulesTest {
                 DdlParser.parse(
                         List.of(new SourceFile("f", document("go", stages))),
                         NamespaceName.DEFAULT);
-        var changes = ChangeSet.apply("", parsed.documents(), ChangeSet.Options.NONE);
+        var documents = DocumentDefaults.storable(MetadataState.genesis(), parsed.documents());
+        var changes = ChangeSet.apply("", documents, ChangeSet.Options.NONE);
         var state = at(FeatureLevel.MIRRORS);
         assertThat(FeatureLevelGate.isTooNew(state, MetadataCommand.ApplyChangeSet.of(changes, 0)))
                 .isEqualTo(tooNew);
@@ -212,7 +214,8 @@ class WorkflowRulesTest {
     void aFieldOfOutcomesStaysOutOfTheLogBelowItsLevel(String stages, String field) {
         String document = document("go", stages) + "\n  unique: key\n  " + field;
         var parsed = DdlParser.parse(List.of(new SourceFile("f", document.replace("!", ""))));
-        var changes = ChangeSet.apply("", parsed.documents(), ChangeSet.Options.NONE);
+        var documents = DocumentDefaults.storable(MetadataState.genesis(), parsed.documents());
+        var changes = ChangeSet.apply("", documents, ChangeSet.Options.NONE);
         var command = MetadataCommand.ApplyChangeSet.of(changes, 0);
 
         assertThat(parsed.lint()).isEmpty();

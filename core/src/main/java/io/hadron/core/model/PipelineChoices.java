@@ -5,7 +5,8 @@ package io.hadron.core.model;
  * from {@link FeatureLevel#SAFE_DEFAULTS} on.
  *
  * @param unordered it has {@code ordering: none}, which also holds on a compacted input
- * @param omitsStart it has no {@code start}. The planner supplies one, so no stored spec has this
+ * @param omitsStart it has no {@code start}. The planner supplies one, which an export must not
+ *     carry to an input that has records
  */
 public record PipelineChoices(boolean unordered, boolean omitsStart) {
     public static final PipelineChoices NONE = new PipelineChoices(false, false);

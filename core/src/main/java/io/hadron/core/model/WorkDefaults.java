@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The defaults that a connector gets from feature level 15 on. They are written into its document,
- * so a connector that is stored without them stays as it is.
+ * so a connector that is stored without them stays as it is. From {@link FeatureLevel#SAFE_DEFAULTS}
+ * on, every sink has its {@code ordering} before it comes here.
  */
 public final class WorkDefaults {
 
@@ -14,8 +15,13 @@ public final class WorkDefaults {
 
     /** True for the sinks whose other system promises order: Kafka, and a FIFO queue of SQS. */
     public static boolean promisesOrder(WorkSpec spec) {
-        return "kafka".equals(spec.get("sink"))
-                || ("sqs".equals(spec.get("sink"))
+        CodeRef sink = spec.sink();
+        return sink != null && promisesOrder(sink.name(), spec);
+    }
+
+    private static boolean promisesOrder(@Nullable String sink, WorkSpec spec) {
+        return "kafka".equals(sink)
+                || ("sqs".equals(sink)
                         && spec.config().getOrDefault("queue", "").endsWith(".fifo"));
     }
 
@@ -36,8 +42,10 @@ public final class WorkDefaults {
         if (level < FeatureLevel.TEAMS || next.mirror() != null || next.restore() != null) {
             return next;
         }
-        if (newlyLacks(
-                "ordering", spec -> promisesOrder(spec) || isKinesisSink(level, spec), now, next)) {
+        // Released logs gave a pinned sink no order, and their replay must agree.
+        Predicate<WorkSpec> ordered =
+                spec -> promisesOrder(spec.get("sink"), spec) || isKinesisSink(level, spec);
+        if (newlyLacks("ordering", ordered, now, next)) {
             return next.with("ordering", "key");
         }
         // An older worker would take the checkpoint of several pages for a changed answer.

@@ -26,8 +26,8 @@ public interface Sink extends AutoCloseable {
 
     /**
      * True if the sink stores the messages of a key in the order of the batch, and none after one
-     * that fails. With {@code ordering: key}, a batch then holds any number of messages of a key;
-     * otherwise only one.
+     * that fails. With {@code ordering: key}, the default, a batch then holds any number of
+     * messages of a key; otherwise only one.
      */
     default boolean keepsOrder() {
         return false;

@@ -4,6 +4,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.planner.DocumentDefaults;
 import io.hadron.core.cluster.planner.ReplicaMinimum;
 import io.hadron.core.cluster.planner.StreamDefaults;
 import io.hadron.ddl.DdlResult;
@@ -38,12 +39,13 @@ record ChangeAnswers(
     ChangeResponse apply(Call<SchemaRequestParser.Documents, ?> call)
             throws RequestFailure, InterruptedException {
         requireNodes(call.request().parsed());
-        CheckedSchemaChanges.Sender sender = sender(call);
+        SchemaRequestParser.Documents documents = storable(call.request());
+        CheckedSchemaChanges.Sender sender = sender(call, documents.parsed().documents());
         try {
             return call.shown()
                     .of(
                             schema.apply(
-                                    withDefaults(call.request()),
+                                    withDefaults(documents),
                                     command -> sender.send(start.corrected(command))));
         } catch (RequestFailure e) {
             throw new RequestFailure(call.shown().of(e.failure()));
@@ -65,21 +67,35 @@ record ChangeAnswers(
         }
     }
 
-    private SchemaRequestParser.Documents withDefaults(SchemaRequestParser.Documents documents) {
-        DdlResult parsed = documents.parsed();
-        if (!defaults.concern(parsed.documents())) {
-            return documents;
-        }
-        return new SchemaRequestParser.Documents(
-                documents.request(),
-                new DdlResult(
-                        defaults.fill(schema.view(), parsed.documents()),
-                        parsed.problems(),
-                        parsed.broken()));
+    /**
+     * Outdated metadata would drop a choice that is applied right after an upgrade, or would take a
+     * deleted pipeline for one that needs no {@code start}.
+     */
+    private SchemaRequestParser.Documents storable(SchemaRequestParser.Documents documents)
+            throws RequestFailure, InterruptedException {
+        List<DesiredObject> written = documents.parsed().documents();
+        return documents.parsed().problems().isEmpty()
+                        && written.stream().anyMatch(DocumentDefaults::hasChoices)
+                ? replaced(documents, DocumentDefaults.storable(fresh.fresh(), written))
+                : documents;
     }
 
-    private CheckedSchemaChanges.Sender sender(Call<SchemaRequestParser.Documents, ?> call) {
-        List<DesiredObject> written = call.request().parsed().documents();
+    private SchemaRequestParser.Documents withDefaults(SchemaRequestParser.Documents documents) {
+        List<DesiredObject> written = documents.parsed().documents();
+        return defaults.concern(written)
+                ? replaced(documents, defaults.fill(schema.view(), written))
+                : documents;
+    }
+
+    private static SchemaRequestParser.Documents replaced(
+            SchemaRequestParser.Documents documents, List<DesiredObject> objects) {
+        DdlResult parsed = documents.parsed();
+        return new SchemaRequestParser.Documents(
+                documents.request(), new DdlResult(objects, parsed.problems(), parsed.broken()));
+    }
+
+    private CheckedSchemaChanges.Sender sender(
+            Call<SchemaRequestParser.Documents, ?> call, List<DesiredObject> written) {
         if (defaults.concern(written)) {
             // Only a pinned change cannot reach a stream that somebody has created meanwhile.
             return command ->

@@ -214,6 +214,19 @@ class LeastRightsTest {
     }
 
     @Test
+    void membersThatStartTogetherAllCreateTheirGroupOnACompactedStream() {
+        admin.apply(
+                documents(
+                        "{kind: Stream, metadata: {name: table}, spec: {retention: {compact: true}}}"));
+        ChangeSet group = documents("{kind: Group, metadata: {name: cache}, spec: {stream: table}}");
+        Admin member = clientWith("groups: [cache], consume: [table]").admin();
+
+        member.apply(group);
+
+        assertThat(member.apply(group).changes().getFirst().action()).isEqualTo("none");
+    }
+
+    @Test
     void theAuthorOfACall() {
         admin.apply(
                 documents(

@@ -17,6 +17,8 @@ import io.hadron.core.model.Managed;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.StreamSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -77,6 +79,9 @@ final class ChangeSetApplier {
                 .sorted(Comparator.comparing(PlannedChange::ref))
                 .forEach(change -> applied.put(change.ref(), applier.upsert(change)));
         applier.finish();
+        if (plan.changes().stream().anyMatch(this::beginsCompaction)) {
+            var _ = new KeyOrderApplier(editor, command.timeMs()).apply();
+        }
         List<AppliedChange> inOrder = new ArrayList<>();
         for (PlannedChange change : plan.changes()) {
             AppliedChange result = applied.get(change.ref());
@@ -85,6 +90,13 @@ final class ChangeSetApplier {
             }
         }
         return inOrder;
+    }
+
+    private boolean beginsCompaction(PlannedChange change) {
+        return change.spec() instanceof StreamSpec next
+                && next.retention().compact()
+                && state.object(change.ref()) instanceof StreamInfo now
+                && !now.spec().retention().compact();
     }
 
     private void finish(ApplyChangeSet command, List<AppliedChange> applied) {

@@ -51,7 +51,7 @@ final class ControllerLoss {
                 new NodeRemoval(now, editor).remove(node);
             }
         }
-        LevelApplier.afterLoss(editor);
+        LevelApplier.afterLoss(editor, command.timeMs());
         TierApplier.afterLoss(editor);
         if (editor.featureLevel() >= FeatureLevel.ACCESS) {
             editor.rightsChanged();

@@ -12,6 +12,7 @@ import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.LevelNeed;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OwnLetters;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.ProblemCode;
 import java.util.Optional;
@@ -70,6 +71,10 @@ public final class FeatureLevelGate {
     }
 
     private static LevelNeed needOfName(ObjectRef ref) {
+        if (OwnLetters.isName(ref.name())) {
+            return LevelNeed.ofCommand(
+                    "a group's own dead letters need", FeatureLevel.SAFE_DEFAULTS);
+        }
         if (ref.name().equals(Owned.LOCKS)) {
             return LevelNeed.ofCommand("locks need", FeatureLevel.LOCKS);
         }

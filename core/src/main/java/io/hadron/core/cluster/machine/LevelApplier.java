@@ -4,15 +4,18 @@ import io.hadron.core.cluster.MetadataCommand.RaiseLevel;
 import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.document.AppliedChange;
 import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.AuditRecord;
+import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Healing;
 import io.hadron.core.model.NodeVersions;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.SchemaObject.StreamInfo;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +40,7 @@ final class LevelApplier {
         if (command.level() <= from) {
             return new MetadataOutcome.LevelRaised(from, from);
         }
-        raise(editor, command.level());
+        raise(editor, command.level(), command.timeMs());
         if (from < FeatureLevel.SURVIVAL && command.level() >= FeatureLevel.SURVIVAL) {
             OriginTerms.start(editor);
         }
@@ -60,9 +63,26 @@ final class LevelApplier {
         return new MetadataOutcome.LevelRaised(from, command.level());
     }
 
-    private static void raise(MetadataEditor editor, int level) {
+    private static void raise(MetadataEditor editor, int level, long timeMs) {
+        MetadataState before = editor.state();
         editor.put(new StateEntry.LevelEntry(level));
         editor.emit(new MetadataEvent.LevelReached(level));
+        if (before.featureLevel() < FeatureLevel.SAFE_DEFAULTS
+                && level >= FeatureLevel.SAFE_DEFAULTS) {
+            adoptSafeDefaults(before, editor, timeMs);
+        }
+    }
+
+    /** Groups and pipelines log their other new defaults, for which they need leaders. */
+    private static void adoptSafeDefaults(
+            MetadataState before, MetadataEditor editor, long timeMs) {
+        List<AppliedChange> ordered = new KeyOrderApplier(editor, timeMs).apply();
+        var _ = new RequestMemory(before, editor).conclude(ordered, timeMs);
+        for (StreamInfo stream : before.streams()) {
+            if (!before.controlGroupsOf(ControlGroupKind.SCC, stream.id()).isEmpty()) {
+                DormancyApplier.wakeFor(editor, stream);
+            }
+        }
     }
 
     /**
@@ -70,10 +90,10 @@ final class LevelApplier {
      * it, which is possible only if all members know a higher level. In that case the higher level
      * is the safe choice.
      */
-    static void afterLoss(MetadataEditor editor) {
+    static void afterLoss(MetadataEditor editor, long timeMs) {
         LevelPlan plan = LevelPlan.of(editor.state());
         if (plan.to() > plan.from()) {
-            raise(editor, plan.to());
+            raise(editor, plan.to(), timeMs);
         }
     }
 

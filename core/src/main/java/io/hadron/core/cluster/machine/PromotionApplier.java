@@ -4,6 +4,7 @@ import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.document.AppliedChange;
+import io.hadron.core.cluster.planner.LetterStreams;
 import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.AuditRecord;
@@ -56,6 +57,10 @@ final class PromotionApplier {
         connectors.stream()
                 .flatMap(connector -> PromotedConnectors.mirrors(state, connector))
                 .forEach(mirror -> mirrors.put(mirror.name(), mirror));
+        List.copyOf(mirrors.values()).stream()
+                .flatMap(mirror -> LetterStreams.ofGroupsOn(state, mirror))
+                .filter(letters -> letters.spec().isMirror())
+                .forEach(letters -> mirrors.put(letters.name(), letters));
         mirrors.values().forEach(mirror -> state.groupsOf(mirror.id()).forEach(this::checkLetters));
         List<PipelineInfo> following =
                 state.pipelines().stream().filter(PipelineInfo::mirror).toList();
@@ -76,6 +81,10 @@ final class PromotionApplier {
         }
         terms.emit();
         if (!mirrors.isEmpty()) {
+            // The objects had the ordering of their source, which may lack the default.
+            for (AppliedChange ordered : new KeyOrderApplier(editor, command.timeMs()).apply()) {
+                changed.replaceAll(change -> change.ref().equals(ordered.ref()) ? ordered : change);
+            }
             editor.put(
                     new AuditRecord(
                             editor.version(),

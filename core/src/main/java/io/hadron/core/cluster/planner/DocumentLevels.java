@@ -3,11 +3,13 @@ package io.hadron.core.cluster.planner;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.fields.KindDefinition;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.GroupChoices;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.LevelNeed;
 import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.NamespaceSpec;
+import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.RoleSpec;
 import io.hadron.core.model.ScheduleSpec;
@@ -66,7 +68,8 @@ public final class DocumentLevels {
                 }
             }
             case ScheduleSpec _ -> addKind("a schedule");
-            case NamespaceSpec _, GroupSpec _ -> {}
+            case GroupSpec group -> add(group);
+            case NamespaceSpec _ -> {}
         }
         if (!wish.ref().kind().isWork()) {
             KindDefinition.of(wish.ref().kind()).addNeeds(wish.spec(), needs);
@@ -74,8 +77,30 @@ public final class DocumentLevels {
         return needs;
     }
 
+    private void add(GroupSpec spec) {
+        if (spec.choices().noLetters()) {
+            add("spec.deadLetter", "deadLetter: none", FeatureLevel.SAFE_DEFAULTS);
+        } else if (!spec.choices().equals(GroupChoices.NONE)) {
+            addWrittenDefault();
+        }
+        if (spec.onFailure() == OnFailure.DEAD_LETTER && spec.deadLetter() == null) {
+            add(
+                    "spec.onFailure",
+                    "onFailure: deadLetter without a stream in spec.deadLetter",
+                    FeatureLevel.SAFE_DEFAULTS);
+        }
+    }
+
     private void add(PipelineSpec spec) {
         addKind("a pipeline");
+        if (spec.hasNewerDedupe()) {
+            add(
+                    "spec.dedupe",
+                    spec.unique() ? "dedupe: 0s" : "dedupe without 'unique: key'",
+                    FeatureLevel.SAFE_DEFAULTS);
+        } else if (spec.needsChoices()) {
+            addWrittenDefault();
+        }
         if (spec.needsOutcomes()) {
             String field = WorkflowRules.firstFieldOfOutcomes(spec);
             add(field, field, FeatureLevel.OUTCOMES);
@@ -113,6 +138,11 @@ public final class DocumentLevels {
             return "spec.timestampLimits";
         }
         return stream.wasCompacted() ? "spec.wasCompacted" : "";
+    }
+
+    /** Stops a sender that has skipped {@link DocumentDefaults}. Plans never meet this need. */
+    private void addWrittenDefault() {
+        add("spec", "a written default", FeatureLevel.SAFE_DEFAULTS);
     }
 
     private void addFromKafka(String field) {

@@ -44,7 +44,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -324,7 +323,7 @@ final class ObjectPlanner {
         return losses;
     }
 
-    private static List<String> lossOfReplacement(SchemaObject now, Target target) {
+    private List<String> lossOfReplacement(SchemaObject now, Target target) {
         return now.spec() instanceof StreamSpec before
                         && target.spec() instanceof StreamSpec after
                         && idKind(before) != idKind(after)
@@ -333,23 +332,20 @@ final class ObjectPlanner {
                 : lossOfDeletion(now);
     }
 
-    private static List<String> lossOfDeletion(SchemaObject now) {
+    private List<String> lossOfDeletion(SchemaObject now) {
         return switch (now) {
             case NamespaceInfo _, RoleInfo _, IssuerInfo _, LinkInfo _, ScheduleInfo _ -> List.of();
             case StreamInfo stream -> List.of("all records of the stream are lost");
             case GroupInfo group ->
-                    List.of("the group's progress on " + group.spec().stream() + " is lost");
+                    List.of(
+                            "the group's progress on "
+                                    + group.spec().stream()
+                                    + (LetterStreams.of(state, group) == null
+                                            ? " is lost"
+                                            : " and its dead letters are lost"));
             case WorkInfo work -> WorkChanges.lossOfDeletion(work.spec());
-            case PipelineInfo pipeline ->
-                    Stream.concat(
-                                    Stream.of(
-                                            "the pipeline's open instances and its history are lost"),
-                                    pipeline.spec().callees().stream()
-                                            .map(callee ->
-                                                    "its open children in "
-                                                            + callee
-                                                            + " are not cancelled, and their results are lost"))
-                            .toList();
+            case PipelineInfo _ ->
+                    List.of("the pipeline's open instances and its history are lost");
         };
     }
 

@@ -96,10 +96,11 @@ public final class Planner {
         TreeMap<ObjectRef, Place> seen = new TreeMap<>();
         ObjectPlanner planner = new ObjectPlanner(state, changes.options(), problems);
         KafkaMirrors mirrors = new KafkaMirrors(state, changes.objects());
+        DocumentDefaults defaults = new DocumentDefaults(state, changes.objects());
         for (DesiredObject object : changes.objects()) {
             Place first = seen.putIfAbsent(object.ref(), object.origin().place());
             if (first == null) {
-                planned.add(planner.plan(mirrors.completed(object)));
+                planned.add(planner.plan(defaults.completed(mirrors.completed(object))));
             } else {
                 problems.add(
                         new Problem(

@@ -50,6 +50,10 @@ final class Backlog {
     private final Deque<Batch> halves = new ArrayDeque<>();
 
     private final Map<Integer, Integer> freshInLane = new HashMap<>();
+
+    /** The fresh messages for which the group may hold back others. */
+    private int freshWithKey;
+
     private long freshBytes;
     private long freshMemory;
     private long heldUntilNanos = System.nanoTime();
@@ -201,7 +205,7 @@ final class Backlog {
         long linger = TimeUnit.NANOSECONDS.convert(batching.linger());
         if (linger == 0 || isFull()) {
             linger = 0;
-        } else if (singleOfKey || oldest.receipt().attempt() > 1) {
+        } else if (freshWithKey > 0 || oldest.receipt().attempt() > 1) {
             linger = Math.min(linger, SHORT_LINGER_NANOS);
         }
         return linger - (nowNanos - oldest.sinceNanos());
@@ -237,6 +241,7 @@ final class Backlog {
     }
 
     private void count(Held message, int sign) {
+        freshWithKey += singleOfKey && message.message().keyBuffer() != null ? sign : 0;
         freshBytes += sign * message.bytes();
         freshMemory += window.pulls() ? sign * Held.memory(message.message()) : 0;
         freshInLane.merge(message.lane(), sign, Integer::sum);

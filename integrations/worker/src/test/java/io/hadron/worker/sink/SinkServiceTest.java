@@ -135,7 +135,7 @@ class SinkServiceTest {
 
         List<Integer> sizes = new CopyOnWriteArrayList<>();
         start(
-                "parallel: 1, output: out",
+                "parallel: 1, output: out, ordering: none",
                 new Batching(count, Integer.MAX_VALUE, Duration.ofSeconds(2)),
                 (batch, _) -> sizes.add(batch.size()));
         connector.awaitLag(0);
@@ -152,8 +152,9 @@ class SinkServiceTest {
                     store(batch);
                 };
         connector.publishNumbers(200);
-        Worker first = start("parallel: 3", Batching.SINGLE, sink);
-        start(tenant.options("other"), "parallel: 3", Batching.SINGLE, sink);
+        String spec = "parallel: 3, ordering: none";
+        Worker first = start(spec, Batching.SINGLE, sink);
+        start(tenant.options("other"), spec, Batching.SINGLE, sink);
         connector.awaitWork(first, work -> work.note().contains("waits"));
         await("six writes", () -> gate.getQueueLength() == 6);
         Thread drain = Thread.ofVirtual().start(first::close);
@@ -169,7 +170,7 @@ class SinkServiceTest {
         Set<Long> failed = ConcurrentHashMap.newKeySet();
         connector.publishNumbers(40);
         start(
-                "ordering: key, output: out",
+                "output: out",
                 Batching.SINGLE,
                 (batch, out) -> {
                     Message message = batch.getFirst();
@@ -281,7 +282,7 @@ class SinkServiceTest {
         connector.publishNumbers(100);
         start(
                 tenant.options("w").timing(withLastRetry(Duration.ofHours(1))),
-                "parallel: 1",
+                "parallel: 1, ordering: none",
                 Batching.SINGLE,
                 (batch, _) -> {
                     if (batch.getFirst().offset() % 4 == 0) {
@@ -412,7 +413,7 @@ class SinkServiceTest {
         connector.apply("Stream", "in", "maxRecordSize: 100MiB");
         connector.publishNumbers(1_001);
         start(
-                "parallel: 1",
+                "parallel: 1, ordering: none",
                 new Batching(1_000, 1 << 20, Duration.ofHours(1)),
                 (batch, _) -> {
                     sizes.add(batch.size());
@@ -426,7 +427,7 @@ class SinkServiceTest {
     }
 
     @Test
-    void aSinkThatNeedsOrderingWritesNothingUntilTheDocumentSetsIt() {
+    void aSinkThatNeedsOrderingGetsItWithoutTheField() {
         Sink sink =
                 new Sink() {
                     @Override
@@ -453,10 +454,7 @@ class SinkServiceTest {
                 };
         connector.apply("sink: ordered, input: in");
         connector.publish("a");
-        connector.awaitError(tenant.worker("w", 1, factory), Report.Health.PARKED, "spec.ordering");
-        assertThat(written).isEmpty();
-
-        connector.apply("sink: ordered, input: in, ordering: key");
+        tenant.worker("w", 1, factory);
 
         connector.awaitLag(0);
         assertThat(written).contains("a");

@@ -4,6 +4,7 @@ import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.planner.DocumentDefaults;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.Kind;
@@ -148,7 +149,8 @@ public final class Guard {
         return null;
     }
 
-    private @Nullable Failure document(DesiredObject document) {
+    private @Nullable Failure document(DesiredObject written) {
+        DesiredObject document = new DocumentDefaults(metadata.get(), List.of()).completed(written);
         Failure refusal = refusal(DocumentNeeds.withCalls(metadata.get(), document));
         if (refusal != null
                 && WorkNeeds.isPrescribed(metadata.get(), document)
