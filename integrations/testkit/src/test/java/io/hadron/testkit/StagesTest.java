@@ -63,9 +63,9 @@ class StagesTest extends LocalTest {
     }
 
     @Test
-    void aNewPipelineSkipsOldEventsUnlessItAsksForThem() {
+    void startDecidesWhetherANewPipelineGetsOldEvents() {
         publish("k", "old");
-        pipeline("stages: [{name: a}]");
+        pipeline("start: latest, stages: [{name: a}]");
         hadron.applyYaml(
                 "{kind: Pipeline, metadata: {name: all}, spec: {input: in, start: first, stages: [{name: a}]}}");
         publish("k", "new");

@@ -46,6 +46,7 @@ import io.hadron.server.api.schema.CheckedSchemaChanges;
 import io.hadron.server.api.schema.DocumentKeyMasker;
 import io.hadron.server.api.schema.IgnoredQuotaWarnings;
 import io.hadron.server.api.schema.MissingPluginWarnings;
+import io.hadron.server.api.schema.PipelineStartCheck;
 import io.hadron.server.api.schema.RecordSizeCheck;
 import io.hadron.server.api.schema.SchemaRequestParser;
 import io.hadron.server.api.schema.SchemaWireCodec;
@@ -102,6 +103,7 @@ final class SchemaAnswers {
         }
         Consequences consequences = groups.backlogs().consequences(view, plan);
         problems.addAll(consequences.problems());
+        problems.addAll(PipelineStartCheck.problems(view, plan, groups.backlogs()));
         problems.addAll(parsed.problems());
         problems.addAll(problems(view, parsed.documents()));
         problems.sort(
@@ -162,10 +164,11 @@ final class SchemaAnswers {
             throw SchemaWireCodec.rejected(tooMuch);
         }
         Consequences consequences = groups.backlogs().consequences(view, plan);
-        if (!consequences.problems().isEmpty()) {
-            throw SchemaWireCodec.rejected(
-                    Stream.concat(consequences.problems().stream(), plan.problems().stream())
-                            .toList());
+        List<Problem> refused = new ArrayList<>(consequences.problems());
+        refused.addAll(PipelineStartCheck.problems(view, plan, groups.backlogs()));
+        if (!refused.isEmpty()) {
+            refused.addAll(plan.problems());
+            throw SchemaWireCodec.rejected(refused);
         }
         MetadataOutcome outcome = sender.send(command);
         return switch (outcome) {

@@ -28,6 +28,7 @@ class TaskTicketsTest {
                         metadata: {name: fulfil}
                         spec:
                           input: orders
+                          start: latest
                           stages:
                             - {name: charge, outputs: [{name: paid, stream: out}], %s}
                             - {name: undo, onFailure: [charge]}

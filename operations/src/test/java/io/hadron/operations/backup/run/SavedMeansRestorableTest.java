@@ -60,7 +60,7 @@ class SavedMeansRestorableTest extends TwoSites {
                 """
                 {kind: Stream, metadata: {name: table}, spec: {retention: {compact: true}, mirror: {restore: t}}}
                 ---
-                {kind: Pipeline, metadata: {name: p}, spec: {input: table, triggers: [a], stages: [{name: w, await: {types: [b], timeout: 1d}}]}}
+                {kind: Pipeline, metadata: {name: p}, spec: {input: table, start: first, triggers: [a], stages: [{name: w, await: {types: [b], timeout: 1d}}]}}
                 """);
         ClientTools.of(source.admin())
                 .promotions()

@@ -89,7 +89,7 @@ class RegionGuidesTest {
                 ---
                 {kind: Group, metadata: {name: local}, spec: {stream: prices, ordering: key}}
                 ---
-                {kind: Pipeline, metadata: {name: local}, spec: {input: prices, stages: [{name: s}]}}
+                {kind: Pipeline, metadata: {name: local}, spec: {input: prices, start: first, stages: [{name: s}]}}
                 """);
         run(0, "eu apply source.yaml -n shop");
         assertThat(
