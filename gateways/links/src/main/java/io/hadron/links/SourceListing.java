@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
  * Reads objects and ends of a source for an operator, who has no token for that cluster. Blocks.
  */
 final class SourceListing {
+    private static final Set<String> WITH_LEVEL = Set.of("Group", "Pipeline");
+
     private SourceListing() {}
 
     static LinkSourceResponse objects(HadronSource source, LinkSourceRequest request) {
@@ -44,7 +46,9 @@ final class SourceListing {
                                     .setNamespace(object.ref().namespace())
                                     .setName(object.ref().name()))
                     .setId(object.id())
-                    .setYaml(object.yaml());
+                    .setYaml(object.yaml())
+                    // The facts of these kinds are the source's feature level.
+                    .setJson(WITH_LEVEL.contains(object.ref().kind()) ? object.json() : "");
         }
         if (request.getReadersOfCount() > 0) {
             addReaders(

@@ -2,9 +2,12 @@ package io.hadron.operations.link;
 
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.core.fields.StreamFields;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.ddl.DocumentView;
+import io.hadron.ddl.ExportedDefaults;
 import io.hadron.ddl.SpecView;
 import io.hadron.operations.DocumentViews;
+import io.hadron.operations.work.WorkerFacts;
 import java.util.List;
 import java.util.function.Function;
 
@@ -12,7 +15,33 @@ import java.util.function.Function;
 record ComparedObject(ObjectInfo info, DocumentView document) {
     static List<ComparedObject> all(List<ObjectInfo> objects) {
         Function<ObjectInfo, DocumentView> views = DocumentViews.sharing();
-        return objects.stream().map(info -> new ComparedObject(info, views.apply(info))).toList();
+        return objects.stream()
+                .map(ComparedObject::withoutExportedDefaults)
+                .map(info -> new ComparedObject(info, views.apply(info)))
+                .toList();
+    }
+
+    /** Makes the documents of clusters at different feature levels mean the same. */
+    static ObjectInfo withoutExportedDefaults(ObjectInfo info) {
+        if (!List.of("Group", "Pipeline").contains(info.ref().kind())) {
+            return info;
+        }
+        int level = WorkerFacts.of(info).featureLevel();
+        if (level >= FeatureLevel.SAFE_DEFAULTS) {
+            return info;
+        }
+        DocumentView exported = DocumentViews.of(info);
+        DocumentView written = ExportedDefaults.removedFrom(exported, level);
+        return written.equals(exported)
+                ? info
+                : new ObjectInfo(
+                        info.ref(),
+                        info.id(),
+                        info.revision(),
+                        written.yaml(),
+                        info.json(),
+                        info.branch(),
+                        info.branchRevision());
     }
 
     String kind() {

@@ -99,13 +99,12 @@ public final class Mirroring {
                             + FeatureLevel.SURVIVAL,
                     "update all nodes, then: hadron cluster upgrade");
         }
+        List<ObjectInfo> atSource =
+                ClientTools.of(call.admin()).links().source(order.link(), List.of()).objects();
         MirrorDocuments documents =
                 new MirrorDocuments(
                         order,
-                        ClientTools.of(call.admin())
-                                .links()
-                                .source(order.link(), List.of())
-                                .objects(),
+                        atSource.stream().map(ComparedObject::withoutExportedDefaults).toList(),
                         call.admin().get("Namespace," + ChosenMirrors.KINDS, "", ""),
                         TierSetup.isComplete(cluster));
         patterns.forEach(documents::add);

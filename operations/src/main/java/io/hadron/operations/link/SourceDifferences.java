@@ -165,8 +165,10 @@ final class SourceDifferences {
         Map<String, Object> here = follower.spec().fields();
         Set<String> fields = new TreeSet<>(there.keySet());
         fields.addAll(here.keySet());
+        // A follower gets its position from the source, whatever its start says.
         fields.removeIf(field ->
                 field.equals(PipelineFields.MIRROR.name())
+                        || field.equals(PipelineFields.START.name())
                         || Objects.equals(there.get(field), here.get(field)));
         if (!fields.isEmpty()) {
             warnings.add(

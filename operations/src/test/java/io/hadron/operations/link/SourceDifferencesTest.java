@@ -8,6 +8,8 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.admin.LinkCalls;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SourceDifferencesTest {
     private static final List<ObjectInfo> HERE =
@@ -55,6 +57,22 @@ class SourceDifferencesTest {
                         "the progress of the source's group audit on shop/orders is not copied: no group follows it",
                         "the source's stream shop/later has no mirror");
         assertThat(SourceDifferences.of(choose("shop/letters"), survey(source))).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"19, 0", "20, 1"})
+    void anExportedOrderingIsAChoiceOnlyFromItsLevelOn(int level, int differences) {
+        var group =
+                new ObjectInfo(
+                        new ObjectRef("Group", "shop", "billing"),
+                        1,
+                        1,
+                        "{kind: Group, spec: {stream: orders, deadLetter: letters, ordering: none}}",
+                        "{\"featureLevel\":" + level + "}",
+                        "",
+                        0);
+
+        assertThat(SourceDifferences.of(choose(), survey(List.of(group)))).hasSize(differences);
     }
 
     @Test
