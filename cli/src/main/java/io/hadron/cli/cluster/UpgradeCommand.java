@@ -4,8 +4,11 @@ import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.ExitCode;
 import io.hadron.cli.session.Session;
+import io.hadron.operations.backup.inspect.NameList;
+import io.hadron.operations.cluster.BehaviourChange;
 import io.hadron.operations.cluster.ClusterOperations;
 import io.hadron.operations.cluster.UpgradeResult;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -15,6 +18,7 @@ import picocli.CommandLine.Option;
             "Raise the cluster's feature level to the highest that all nodes support.",
             "Run it when all nodes have the new version and none must return to the old one:"
                     + " older versions cannot join afterwards.",
+            "It first lists the stored objects that will behave differently.",
             "Repeating the command changes nothing."
         })
 final class UpgradeCommand extends CliCommand {
@@ -56,6 +60,28 @@ final class UpgradeCommand extends CliCommand {
                 + to
                 + ":\n  "
                 + String.join("\n  ", change.brings())
+                + list(change.changes())
                 + "\nnodes of older versions cannot join afterwards, and no node can return to one";
+    }
+
+    private static String list(List<BehaviourChange> changes) {
+        if (changes.isEmpty()) {
+            return "";
+        }
+        StringBuilder text = new StringBuilder("\nthese objects behave differently from then on:");
+        for (BehaviourChange each : changes) {
+            text.append("\n  ")
+                    .append(each.change())
+                    .append("\n    ")
+                    .append(NameList.of(each.objects()))
+                    .append("\n    to keep the old behaviour: ")
+                    .append(each.keep());
+        }
+        if (changes.stream().anyMatch(each -> each.objects().size() > NameList.MOST)) {
+            text.append("\nwith -o json, the list has all objects");
+        }
+        return text
+                + "\nthe old level stores no value that equals its default: if a document has one,"
+                + " apply it again after the upgrade (with --branch, under a higher revision)";
     }
 }

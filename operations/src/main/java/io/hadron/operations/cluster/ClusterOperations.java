@@ -3,11 +3,14 @@ package io.hadron.operations.cluster;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.LevelChange;
 import io.hadron.client.admin.Recovery;
+import io.hadron.client.internal.ClientTools;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.operations.Call;
 import io.hadron.operations.OperationFailure;
 import io.hadron.proto.ErrorCode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -76,11 +79,24 @@ public final class ClusterOperations {
     public static UpgradeResult upgrade(
             Call call, boolean dryRun, Consumer<UpgradeResult> confirm) {
         LevelChange change = ask(call, true);
+        List<BehaviourChange> changes = behaviourChanges(call, change);
         if (!dryRun && change.to() > change.from()) {
-            confirm.accept(UpgradeResult.of(change, true));
+            confirm.accept(UpgradeResult.of(change, true, changes));
             change = ask(call, false);
         }
-        return UpgradeResult.of(change, dryRun);
+        return UpgradeResult.of(change, dryRun, changes);
+    }
+
+    private static List<BehaviourChange> behaviourChanges(Call call, LevelChange change) {
+        if (change.from() >= FeatureLevel.SAFE_DEFAULTS
+                || change.to() < FeatureLevel.SAFE_DEFAULTS) {
+            return List.of();
+        }
+        // Only the list for backups has pages, which a large cluster needs.
+        return ChangedDefaults.of(
+                change.from() >= FeatureLevel.MIRRORS
+                        ? ClientTools.of(call.admin()).backups().documents()
+                        : call.admin().get(String.join(",", ChangedDefaults.KINDS), "", ""));
     }
 
     private static LevelChange ask(Call call, boolean dryRun) {

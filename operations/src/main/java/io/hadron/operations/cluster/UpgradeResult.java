@@ -11,9 +11,11 @@ import java.util.List;
  *     raise
  * @param dryRun whether the change is only shown
  * @param brings a sentence on each new level
+ * @param changes the new defaults by which stored objects behave differently
  */
-public record UpgradeResult(int from, int to, boolean dryRun, List<String> brings) {
-    static UpgradeResult of(LevelChange change, boolean dryRun) {
-        return new UpgradeResult(change.from(), change.to(), dryRun, change.brings());
+public record UpgradeResult(
+        int from, int to, boolean dryRun, List<String> brings, List<BehaviourChange> changes) {
+    static UpgradeResult of(LevelChange change, boolean dryRun, List<BehaviourChange> changes) {
+        return new UpgradeResult(change.from(), change.to(), dryRun, change.brings(), changes);
     }
 }

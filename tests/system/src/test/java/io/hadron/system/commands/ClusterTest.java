@@ -78,7 +78,8 @@ class ClusterTest {
         int level = status.path("featureLevel").asInt();
         assertThat(level).isEqualTo(status.path("possibleFeatureLevel").asInt()).isGreaterThan(1);
         JsonNode done = NODE.run("cluster", "upgrade").json();
-        assertThat(CliRun.fields(done)).containsExactly("from", "to", "dryRun", "brings");
+        assertThat(CliRun.fields(done))
+                .containsExactly("from", "to", "dryRun", "brings", "changes");
         assertThat(done.path("from").asInt()).isEqualTo(level);
         assertThat(done.path("to").asInt()).isEqualTo(level);
     }

@@ -1,0 +1,204 @@
+package io.hadron.operations.cluster;
+
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.planner.KeyOrderDefault;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OnUnknown;
+import io.hadron.core.model.OwnLetters;
+import io.hadron.core.model.Owned;
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.RedriveMarks;
+import io.hadron.core.model.Spec;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.StreamSpec;
+import io.hadron.core.model.WorkSpec;
+import io.hadron.ddl.DdlParser;
+import io.hadron.ddl.SourceFile;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the stored objects that behave differently from {@link FeatureLevel#SAFE_DEFAULTS} on. */
+final class ChangedDefaults {
+    static final List<String> KINDS = List.of("Stream", "Group", "Pipeline", "Connector");
+
+    private enum Rule {
+        UNKNOWN_OUTCOMES(
+                "a stage whose last attempt has no known outcome is parked, and starts no compensation",
+                "write retry.onUnknown: fail in the stage, after the upgrade"),
+        CANCELLATIONS("a cancellation runs the compensations", "cancel with --abandon"),
+        REPEATED_TRIGGERS(
+                "a trigger that repeats the source, id and key of another within 24h is dropped",
+                "write dedupe: 0s, after the upgrade"),
+        HISTORY_TIME(
+                "ended instances are forgotten after the retention.time of the input",
+                "write a longer historyTime, before the upgrade"),
+        OUTPUT_KEYS(
+                "an output without a key gets the key of its instance",
+                "let the handler set the key that the output needs"),
+        UNDOES(
+                "a call whose child has run a compensation without undoes cannot be retried",
+                "write undoes in each compensation of the called pipeline"),
+        READER_ORDER(
+                "the records of a key in the compacted stream are handled one after another",
+                "write ordering: none, after the upgrade"),
+        SINK_ORDER(
+                "the sink writes the records of a key one after another",
+                "write ordering: none, before the upgrade"),
+        OWN_LETTERS(
+                "the group keeps rejected messages as dead letters",
+                "write deadLetter: none, after the upgrade"),
+        MAX_DELIVERIES(
+                "maxDeliveries takes effect, so a failing message is given up",
+                "remove maxDeliveries, before the upgrade"),
+        UNFINISHED_RECORDS(
+                "retention.time spares records that a group, a pipeline or a sink has not finished",
+                "write retention.unfinished: delete, after the upgrade"),
+        UNCHECKED(
+                "the effect is unknown, since this version cannot read the document",
+                "compare the document with the changelog");
+
+        private final String change;
+        private final String keep;
+
+        Rule(String change, String keep) {
+            this.change = change;
+            this.keep = keep;
+        }
+    }
+
+    private final Map<ObjectRef, Spec> specs = new TreeMap<>();
+    private final Set<QualifiedName> called = new HashSet<>();
+    private final Map<Rule, Set<String>> found = new EnumMap<>(Rule.class);
+
+    private ChangedDefaults() {}
+
+    static List<BehaviourChange> of(List<ObjectInfo> objects) {
+        ChangedDefaults all = new ChangedDefaults();
+        objects.stream()
+                .filter(info -> KINDS.contains(info.ref().kind()))
+                .filter(info -> !Owned.isOwned(info.ref().name()))
+                .filter(info -> !info.ref().namespace().startsWith("_"))
+                .forEach(all::read);
+        all.specs.forEach(all::check);
+        return all.found.entrySet().stream()
+                .map(entry ->
+                        new BehaviourChange(
+                                entry.getKey().change,
+                                entry.getKey().keep,
+                                List.copyOf(entry.getValue())))
+                .toList();
+    }
+
+    private void read(ObjectInfo info) {
+        String name = info.ref().toString();
+        List<DesiredObject> parsed =
+                DdlParser.parse(List.of(new SourceFile(name, info.yaml()))).documents();
+        if (parsed.isEmpty()) {
+            add(Rule.UNCHECKED, name);
+        }
+        for (DesiredObject document : parsed) {
+            specs.put(document.ref(), document.spec());
+            if (document.spec() instanceof PipelineSpec caller) {
+                caller.callees().forEach(callee -> called.add(document.name().sibling(callee)));
+            }
+        }
+    }
+
+    /** A following object does nothing of its own until it is promoted. */
+    private void check(ObjectRef ref, Spec spec) {
+        if (spec.follows()) {
+            return;
+        }
+        addIf(
+                !KeyOrderDefault.applyTo(ref, spec, this::stream).equals(spec),
+                ref.kind() == Kind.CONNECTOR ? Rule.SINK_ORDER : Rule.READER_ORDER,
+                ref);
+        switch (spec) {
+            case GroupSpec group -> checkGroup(ref, group);
+            case PipelineSpec pipeline -> checkPipeline(ref, pipeline);
+            case WorkSpec work -> {
+                String input = work.input();
+                if (input != null) {
+                    checkInput(ref, new ObjectName(input));
+                }
+            }
+            case Spec _ -> {}
+        }
+    }
+
+    private void checkGroup(ObjectRef ref, GroupSpec group) {
+        checkInput(ref, group.stream());
+        if (OwnLetters.areKept(FeatureLevel.SAFE_DEFAULTS, ref.qualified(), group)
+                && !RedriveMarks.isName(ref.name())) {
+            add(Rule.OWN_LETTERS, ref.toString());
+            addIf(group.limitsDeliveries(), Rule.MAX_DELIVERIES, ref);
+        }
+    }
+
+    private void checkPipeline(ObjectRef ref, PipelineSpec pipeline) {
+        checkInput(ref, pipeline.input());
+        List<StageSpec> stages = pipeline.stages();
+        List<StageSpec> compensations =
+                stages.stream().filter(stage -> !stage.onFailure().isEmpty()).toList();
+        boolean isCalled = called.contains(ref.qualified());
+        addIf(
+                (isCalled || !compensations.isEmpty())
+                        && stages.stream().anyMatch(ChangedDefaults::leavesUnknownOpen),
+                Rule.UNKNOWN_OUTCOMES,
+                ref);
+        addIf(!compensations.isEmpty(), Rule.CANCELLATIONS, ref);
+        addIf(!pipeline.unique(), Rule.REPEATED_TRIGGERS, ref);
+        addIf(
+                pipeline.end().historyTime() == null
+                        && expires(ref.qualified().sibling(pipeline.input())),
+                Rule.HISTORY_TIME,
+                ref);
+        addIf(stages.stream().anyMatch(stage -> !stage.streams().isEmpty()), Rule.OUTPUT_KEYS, ref);
+        addIf(
+                isCalled
+                        && compensations.stream()
+                                .anyMatch(stage -> stage.await() == null && stage.undoes() == null),
+                Rule.UNDOES,
+                ref);
+    }
+
+    private static boolean leavesUnknownOpen(StageSpec stage) {
+        return stage.await() == null && stage.onUnknown() == OnUnknown.DEFAULT;
+    }
+
+    private void checkInput(ObjectRef reader, ObjectName input) {
+        QualifiedName name = reader.qualified().sibling(input);
+        addIf(expires(name), Rule.UNFINISHED_RECORDS, ObjectRef.stream(name));
+    }
+
+    private boolean expires(QualifiedName name) {
+        StreamSpec stream = stream(name);
+        return stream != null && stream.retention().time() != null;
+    }
+
+    private @Nullable StreamSpec stream(QualifiedName name) {
+        return specs.get(ObjectRef.stream(name)) instanceof StreamSpec stream ? stream : null;
+    }
+
+    private void addIf(boolean concerned, Rule rule, ObjectRef ref) {
+        if (concerned) {
+            add(rule, ref.toString());
+        }
+    }
+
+    private void add(Rule rule, String object) {
+        found.computeIfAbsent(rule, _ -> new TreeSet<>()).add(object);
+    }
+}

@@ -1,0 +1,70 @@
+package io.hadron.operations.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.client.admin.ObjectRef;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The list that an operator sees before the upgrade to safe defaults. */
+class ChangedDefaultsTest {
+    private static final List<ObjectInfo> STORED =
+            List.of(
+                    object("Stream", "orders", "retention: {time: 7d}"),
+                    object("Stream", "unread", "retention: {time: 7d}"),
+                    object("Stream", "prices", "retention: {compact: true}"),
+                    object("Stream", "plain", ""),
+                    object("Group", "counting", "stream: plain, maxDeliveries: 3"),
+                    object("Group", "careful", "stream: plain, deadLetter: unread"),
+                    object("Group", "cache", "stream: prices, deadLetter: unread"),
+                    object("Group", "follower", "stream: prices, mirror: true"),
+                    object("Connector", "hook", "sink: mine, input: plain"),
+                    object("Connector", "loose", "sink: mine, input: plain, ordering: none"),
+                    object(
+                            "Pipeline",
+                            "caller",
+                            "input: orders, unique: key, stages: [{name: a, call: child}]"),
+                    object(
+                            "Pipeline",
+                            "child",
+                            "input: plain, stages: [{name: a, outputs: [{name: o, stream: unread}]}, {name: u, onFailure: [a]}]"));
+
+    private static ObjectInfo object(String kind, String name, String spec) {
+        String yaml = "{kind: %s, metadata: {name: %s}, spec: {%s}}".formatted(kind, name, spec);
+        return new ObjectInfo(new ObjectRef(kind, "default", name), 1, 1, yaml, "", "", 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    onUnknown: fail              | Pipeline/default/child
+                    --abandon                    | Pipeline/default/child
+                    dedupe: 0s                   | Pipeline/default/child
+                    historyTime                  | Pipeline/default/caller
+                    set the key                  | Pipeline/default/child
+                    undoes                       | Pipeline/default/child
+                    ordering: none, after        | Group/default/cache
+                    ordering: none, before       | Connector/default/hook
+                    deadLetter: none             | Group/default/counting
+                    remove maxDeliveries         | Group/default/counting
+                    retention.unfinished: delete | Stream/default/orders
+                    """)
+    void eachChangeNamesOnlyTheObjectsThatItConcerns(String keep, String object) {
+        assertThat(ChangedDefaults.of(STORED))
+                .filteredOn(change -> change.keep().contains(keep))
+                .singleElement()
+                .satisfies(change -> assertThat(change.objects()).containsExactly(object));
+    }
+
+    @Test
+    void anUnreadableDocumentDoesNotPassAsUnchanged() {
+        assertThat(ChangedDefaults.of(List.of(object("Group", "g", "stream: s, newer: 1"))))
+                .singleElement()
+                .satisfies(change -> assertThat(change.change()).contains("unknown"));
+    }
+}
