@@ -152,8 +152,8 @@ public final class PipelineLink {
             }
             List<ReportedOutput> outputs =
                     values.stream().map(value -> new ReportedOutput(output(value), null)).toList();
-            broker.pipelineSabotage()
-                    .report(outputs, () -> leader.report(from, request, outputs, reply));
+            leader.report(
+                    from, request, outputs, broker.pipelineSabotage().reported(outputs, reply));
         });
     }
 

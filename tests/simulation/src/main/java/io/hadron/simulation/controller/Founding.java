@@ -13,6 +13,7 @@ import io.hadron.core.model.Backoff;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.Dedupe;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.GroupChoices;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
 import io.hadron.core.model.Labels;
@@ -215,7 +216,7 @@ final class Founding {
                 List.of(
                         new DesiredObject(
                                 name("table"), Labels.NONE, wish.withOffsets(offsets), Origin.NONE),
-                        new DesiredObject(name("keyed"), Labels.NONE, spec, Origin.NONE));
+                        new DesiredObject(name("keyed"), Labels.NONE, stated(spec), Origin.NONE));
         apply(
                 MetadataCommand.ApplyChangeSet.of(
                         ChangeSet.apply("", wishes, ChangeSet.Options.NONE), 0));
@@ -310,14 +311,34 @@ final class Founding {
         return new DesiredObject(
                 name(name),
                 Labels.NONE,
-                new GroupSpec(
-                        new ObjectName(stream),
-                        ordering,
-                        delivery,
-                        null,
-                        new StartPosition.First(),
-                        mode),
+                stated(
+                        new GroupSpec(
+                                new ObjectName(stream),
+                                ordering,
+                                delivery,
+                                null,
+                                new StartPosition.First(),
+                                mode)),
                 Origin.NONE);
+    }
+
+    /**
+     * The checkers count on the group's ordering, and know only the letters of a named stream. A
+     * group without one drops its rejects, and has no {@code maxDeliveries}.
+     */
+    private static GroupSpec stated(GroupSpec spec) {
+        boolean drops = spec.deadLetter() == null;
+        DeliveryPolicy wish = spec.delivery();
+        return spec.with(
+                spec.ordering(),
+                new DeliveryPolicy(
+                        wish.maxInFlight(),
+                        drops ? DeliveryPolicy.DEFAULT.maxDeliveries() : wish.maxDeliveries(),
+                        wish.backoff(),
+                        wish.ackTimeout(),
+                        wish.maxOutstanding()),
+                spec.deadLetter(),
+                new GroupChoices(spec.ordering() == Ordering.NONE, false, drops));
     }
 
     private static QualifiedName name(String name) {
@@ -330,13 +351,7 @@ final class Founding {
         return new DesiredObject(
                 name(name),
                 Labels.NONE,
-                new GroupSpec(
-                        base.stream(),
-                        base.ordering(),
-                        delivery,
-                        deadLetter,
-                        base.start(),
-                        base.openTransactions()),
+                stated(base.with(base.ordering(), delivery, deadLetter, base.choices())),
                 Origin.NONE);
     }
 

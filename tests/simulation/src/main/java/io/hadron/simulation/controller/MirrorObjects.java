@@ -15,6 +15,7 @@ import io.hadron.core.model.OffsetKind;
 import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.model.PipelineChoices;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Retention;
@@ -163,6 +164,12 @@ public record MirrorObjects(MirrorPlan plan, int replicas, @Nullable OffsetKind 
                         List.of(stage),
                         false,
                         EventRules.NONE);
-        return new DesiredObject(name, Labels.NONE, spec, Origin.NONE);
+        // The input may be compacted, where the default is another.
+        var unordered = new PipelineChoices(true, false);
+        return new DesiredObject(
+                name,
+                Labels.NONE,
+                spec.with(spec.ordering(), spec.start(), spec.stages(), unordered),
+                Origin.NONE);
     }
 }

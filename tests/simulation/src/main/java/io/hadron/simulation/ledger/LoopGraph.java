@@ -4,8 +4,10 @@ import io.hadron.core.model.Backoff;
 import io.hadron.core.model.CallSpec;
 import io.hadron.core.model.EndRules;
 import io.hadron.core.model.EventRules;
+import io.hadron.core.model.OnUnknown;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.Postponement;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.RepeatSpec;
 import io.hadron.core.model.StageSpec;
@@ -46,6 +48,7 @@ final class LoopGraph {
 
     private final Dice dice;
     private final PlantedBug bug;
+    private final OnUnknown onUnknown;
     private final List<StageSpec> stages = new ArrayList<>();
 
     /**
@@ -54,6 +57,7 @@ final class LoopGraph {
     LoopGraph(long seed, PlantedBug bug, int revision) {
         this.dice = new Dice(seed);
         this.bug = bug;
+        this.onUnknown = seed % 3 == 0 ? OnUnknown.FAIL : OnUnknown.DEFAULT;
         this.childInput = dice.chance(0.4) ? WorkflowPlan.INPUT : CALLS;
         drawChild();
         this.child =
@@ -126,6 +130,7 @@ final class LoopGraph {
         if (dice.chance(0.4)) {
             Draft undo = new Draft("unwork");
             undo.onFailure.add(WORK);
+            undo.undoes = List.of();
             undo.add();
         }
     }
@@ -218,6 +223,7 @@ final class LoopGraph {
         StageSpec.@Nullable Dependency each;
         @Nullable RepeatSpec repeat;
         @Nullable CallSpec call;
+        @Nullable List<String> undoes;
 
         Draft(String name) {
             this.name = name;
@@ -236,7 +242,7 @@ final class LoopGraph {
                                     StartLimit.SECOND,
                                     dice.between(1, 2))
                             : null;
-            var plain =
+            stages.add(
                     new StageSpec(
                             name,
                             after,
@@ -249,8 +255,12 @@ final class LoopGraph {
                             each,
                             onFailure,
                             uses,
-                            false);
-            stages.add(plain.with(plain.outputs(), repeat, call, limit));
+                            await == null && call == null ? onUnknown : OnUnknown.DEFAULT,
+                            Postponement.DEFAULT_WITHIN,
+                            repeat,
+                            call,
+                            limit,
+                            undoes));
             return name;
         }
     }

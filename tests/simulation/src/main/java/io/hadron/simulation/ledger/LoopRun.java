@@ -181,14 +181,15 @@ public final class LoopRun implements RunPart {
 
     private void cancel(ShopPartition partition, InstanceView instance) {
         String place = LoopLedger.place(partition, instance.offset());
+        boolean abandons = !dice.chance(0.6);
         PipelineOrder order =
-                dice.chance(0.6) ? PipelineOrder.ORDER_COMPENSATE : PipelineOrder.ORDER_CANCEL;
+                scene.bug == PlantedBug.LEDGER_LOOP_CANCEL_MISSED
+                        ? PipelineOrder.ORDER_RESUME
+                        : PipelineOrder.ORDER_CANCEL;
         order(
                 partition,
                 instance,
-                scene.bug == PlantedBug.LEDGER_LOOP_CANCEL_MISSED
-                        ? PipelineOrder.ORDER_RESUME
-                        : order,
+                PipelineOrderRequest.newBuilder().setOrder(order).setAbandon(abandons),
                 () -> ledger.cancelled(place));
     }
 

@@ -7,6 +7,7 @@ import io.hadron.control.pipeline.PipelineTerm;
 import io.hadron.control.pipeline.ReportedOutput;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Payload;
+import io.hadron.control.session.Reply;
 import io.hadron.control.stream.BatchRecords;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamController;
@@ -30,6 +31,7 @@ import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.wire.TaskPush;
+import io.hadron.proto.wire.TaskReportResponse;
 import io.hadron.simulation.world.Life;
 import io.hadron.storage.memory.DiskView;
 import java.nio.ByteBuffer;
@@ -108,22 +110,23 @@ public final class PipelineSabotage {
         return changed.build();
     }
 
-    /** Passes a worker's report to the leader. */
-    public void report(List<ReportedOutput> outputs, Runnable take) {
+    /** Returns the reply that the leader gets with a worker's report. */
+    public Reply<TaskReportResponse> reported(
+            List<ReportedOutput> outputs, Reply<TaskReportResponse> reply) {
         // A report with one output is never refused for its outputs, only as stale.
         Led led = bug == PlantedBug.STALE_COMPLETION_TAKEN && outputs.size() == 1 ? led() : null;
-        long before = led == null ? 0 : completions(led);
-        take.run();
-        if (led != null && completions(led) == before) {
-            send(
-                    new TargetPartition(led.consumers.partition().place().stream(), 0),
-                    List.of(outputs.getFirst().bytes()),
-                    ProducerStamp.NONE);
+        if (led == null) {
+            return reply;
         }
-    }
-
-    private static long completions(Led led) {
-        return led.view.stages().stream().mapToLong(PipelineView.Stage::done).sum();
+        var input = new TargetPartition(led.consumers.partition().place().stream(), 0);
+        return Reply.of(
+                response -> {
+                    if (response.getRefusalsCount() > 0) {
+                        send(input, List.of(outputs.getFirst().bytes()), ProducerStamp.NONE);
+                    }
+                    reply.answer(response);
+                },
+                reply::fail);
     }
 
     private void tick() {

@@ -87,7 +87,7 @@ final class TierChecker implements Audit.LogWatcher, SimBucket.Watcher {
     }
 
     /** Returns the offset below which trims and the total retention allow deletions by now. */
-    private long allowed() {
+    long allowed() {
         if (plan.totalMs() > 0) {
             long keptFrom = Life.EPOCH_MS + scene.scheduler.now() + skewMs - plan.totalMs();
             // After a forced recovery, the tier can have records beyond the end of the log.
@@ -111,6 +111,11 @@ final class TierChecker implements Audit.LogWatcher, SimBucket.Watcher {
         return plan.has(Feature.LATE_TIER) || plan.has(Feature.SWITCHES)
                 ? Math.max(first, allowed())
                 : first;
+    }
+
+    /** As {@link #deletedBelow}, for a consumer whose unfinished records outlast their age. */
+    long deletedBelow(long allowedAtStart) {
+        return Math.min(deletedBelow(), Math.max(requested, allowedAtStart));
     }
 
     private void broken(Rule rule, String text) {

@@ -42,6 +42,9 @@ final class TierGroup extends TierClient {
     private final NavigableSet<Long> acked = new TreeSet<>();
     private long checkedEnd;
 
+    /** The offset below which records could be deleted at the group's first delivery. */
+    private long allowedAtStart = Long.MAX_VALUE;
+
     TierGroup(RunScene scene, TierChecker checker, String simpleName) {
         super(scene, checker);
         this.name = TierPlan.STREAM.sibling(new ObjectName(simpleName));
@@ -86,6 +89,9 @@ final class TierGroup extends TierClient {
         }
 
         private void pushed(Delivery push, List<ByteBuffer> batches) {
+            if (allowedAtStart == Long.MAX_VALUE) {
+                allowedAtStart = checker.allowed();
+            }
             batches.forEach(batch ->
                     codec.decode(batch).forEach(record -> received.put(record.offset(), record)));
             Origins origins = Origins.decode(push.getOrigins().asReadOnlyByteBuffer());
@@ -136,7 +142,7 @@ final class TierGroup extends TierClient {
         return status == null ? null : status.progress();
     }
 
-    /** Checks that each message that the group has finished was acked, or is deleted. */
+    /** Checks that each finished message was acked, trimmed, or old before the group began. */
     void check() {
         GroupStatus.Progress progress = progress();
         if (progress == null || progress.oldestOutstanding() <= checkedEnd) {
@@ -144,7 +150,7 @@ final class TierGroup extends TierClient {
         }
         for (TrueLog.Written each :
                 checker.log.between(
-                        Math.max(checkedEnd, checker.deletedBelow()),
+                        Math.max(checkedEnd, checker.deletedBelow(allowedAtStart)),
                         progress.oldestOutstanding())) {
             if (!acked.contains(each.record().offset())) {
                 checker.log.omitted(name.toString(), each.record().offset(), Rule.TS3_NO_SKIP);
@@ -157,6 +163,7 @@ final class TierGroup extends TierClient {
     void lost(long from) {
         acked.tailSet(from).clear();
         checkedEnd = Math.min(checkedEnd, from);
+        allowedAtStart = Long.MAX_VALUE;
     }
 
     boolean isDone() {
