@@ -202,10 +202,11 @@ public final class Simulation {
         }
         if (options.load() == Load.LEDGER || options.load() == Load.DISASTERS) {
             var scene = new RunScene(cluster, scheduler, history, options.bug(), dice.split());
+            boolean defaults = options.hasDefaultDocuments();
             standalone =
                     options.load() == Load.LEDGER
-                            ? new LedgerRun(scene, around, faults.mixture())
-                            : new DisasterRun(scene, around, faults.mixture());
+                            ? new LedgerRun(scene, around, faults.mixture(), defaults)
+                            : new DisasterRun(scene, around, faults.mixture(), defaults);
             return;
         }
         if (cluster.port().controller().plan() instanceof SchedulePlan plan) {

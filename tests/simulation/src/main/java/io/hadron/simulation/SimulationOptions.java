@@ -206,7 +206,8 @@ public record SimulationOptions(
     private boolean isDense() {
         if (load == Load.WORKFLOWS
                 || bug == PlantedBug.LEDGER_RULES_OF_LEVEL_12
-                || bug == PlantedBug.LEDGER_RULES_OF_LEVEL_18) {
+                || bug == PlantedBug.LEDGER_RULES_OF_LEVEL_18
+                || bug == PlantedBug.LEDGER_DEFAULTS_OF_LEVEL_19) {
             return false; // a run with dense streams is founded at the newest level
         }
         return bug.needsDenseOffsets()
@@ -244,6 +245,16 @@ public record SimulationOptions(
         return (load.hasPlain() && load != Load.DORMANT && load != Load.BULK)
                 ? drawn
                 : drawn.thinned(dice.split());
+    }
+
+    /**
+     * Two of three shops have no safety options. The third has them, as had the seeds that have
+     * found bugs.
+     */
+    boolean hasDefaultDocuments() {
+        return bug == PlantedBug.NONE
+                ? seed % 3 != (load == Load.DISASTERS ? 1 : 2)
+                : bug.needsDefaults();
     }
 
     public boolean transactions() {

@@ -1,8 +1,15 @@
 package io.hadron.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.hadron.simulation.ledger.ShopSituation;
+import io.hadron.simulation.sabotage.PlantedBug;
 import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runs of a shop, whose ledger must balance. */
 class LedgerSimulationTest extends SimulatedMode {
@@ -21,6 +28,27 @@ class LedgerSimulationTest extends SimulatedMode {
     @Override
     List<Integer> pinned() {
         return List.of(81, 16, 422, 8, 456);
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(
+            strings = {
+                "ledger W3: .* with 1 charges, 1 shipments and 1 refunds: .*",
+                "ledger W3: .* with 2 charges, .*",
+                "ledger W3: .* ENDED with 1 charges, 0 shipments and 0 refunds: .*cancelled.*",
+                "ledger W7: .* was placed, but never began",
+                "ledger W8: .* with the key ''",
+                "ledger H1: .*"
+            })
+    void theDefaultsOfLevel19BreakThePromise(String breach) {
+        SimulationOptions released = ResultTable.options(PlantedBug.LEDGER_DEFAULTS_OF_LEVEL_19);
+        boolean found =
+                LongStream.rangeClosed(1, ResultTable.SEEDS_PER_BUG)
+                        .mapToObj(seed -> Simulation.run(released.withSeed(seed)).problems())
+                        .anyMatch(problems ->
+                                problems.stream().anyMatch(problem -> problem.matches(breach)));
+        assertThat(found).as("no seed up to %d shows it", ResultTable.SEEDS_PER_BUG).isTrue();
     }
 
     @Test

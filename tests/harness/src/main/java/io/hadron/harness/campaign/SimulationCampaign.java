@@ -23,7 +23,7 @@ record SimulationCampaign(String mode, String flags, int briefSeeds, int fullSee
                 new SimulationCampaign("kafka-compaction", "--kafka --compaction", 20, 1_000),
                 new SimulationCampaign("mirror", "--mirror", 500, 50_000),
                 new SimulationCampaign("workflows", "--workflows", 500, 50_000),
-                new SimulationCampaign("ledger", "--ledger", 500, 20_000),
+                new SimulationCampaign("ledger", "--ledger", 500, 30_000),
                 new SimulationCampaign("disasters", "--disasters", 500, 20_000),
                 new SimulationCampaign("loops", "--loops", 300, 20_000),
                 new SimulationCampaign("schedules", "--schedules", 300, 10_000),

@@ -171,6 +171,33 @@ public final class Ledger {
         return found;
     }
 
+    /**
+     * Judges W7, when the workflow has read its whole input.
+     *
+     * @param begun tells whether an order has ever had an instance
+     */
+    public synchronized List<Breach> checkStarts(Predicate<String> begun) {
+        return accounts.entrySet().stream()
+                .filter(account -> account.getValue().placed && !begun.test(account.getKey()))
+                .map(lost -> new Breach(Promise.W7, lost.getKey(), "was placed, but never began"))
+                .toList();
+    }
+
+    /**
+     * A reader has found an output to which its handler gave no key.
+     *
+     * @param key empty = the record has none
+     */
+    public synchronized void published(String order, String step, String key) {
+        if (!key.equals(order)) {
+            noticed.add(
+                    new Breach(
+                            Promise.W8,
+                            order,
+                            "has an output of " + step + " with the key '" + key + "'"));
+        }
+    }
+
     /** An attempt failed for a reason outside the broker: its worker died, or took too long. */
     public synchronized void mishap(Work work, String why) {
         note(work.order(), work.step() + " " + why).mishaps.merge(work, 1, Integer::sum);

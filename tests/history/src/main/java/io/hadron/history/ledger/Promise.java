@@ -17,6 +17,10 @@ public enum Promise {
     W5,
     /** What was decided before a backup's point or a planned promotion stands afterwards. */
     W6,
+    /** An acknowledged order begins, however long the workflow was paused or away. */
+    W7,
+    /** An output without a key of its own has the key of its order. */
+    W8,
     /**
      * Healthy work does not fail because it had to wait, because a neighbour failed, or by a
      * deploy.

@@ -95,6 +95,25 @@ class LedgerTest {
     }
 
     @Test
+    void aPlacedOrderMustBeginWhateverItsExcuse() {
+        ledger.placed("a");
+        ledger.excuse("a", "has short time limits");
+        ledger.excuse("unacknowledged", "has short time limits");
+        assertThat(ledger.checkStarts("a"::equals)).isEmpty();
+        assertThat(ledger.checkStarts(_ -> false))
+                .containsExactly(new Breach(Promise.W7, "a", "was placed, but never began"));
+    }
+
+    @Test
+    void anOutputHasTheKeyOfItsOrder() {
+        ledger.published("a", "charge", "a");
+        assertThat(broken(Standing.OPEN)).isEmpty();
+        ledger.published("a", "charge", "");
+        ledger.published("a", "ship", "b");
+        assertThat(broken(Standing.OPEN)).containsExactly(Promise.W8, Promise.W8);
+    }
+
+    @Test
     void eachCountedAttemptNeedsAMishap() {
         ledger.call(SHIP, "k", Luck.CALL_LOST);
         ledger.givenUp(SHIP, 2);

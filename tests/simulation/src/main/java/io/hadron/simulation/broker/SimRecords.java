@@ -12,7 +12,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /** Encodes and decodes record batches with text values. */
 public final class SimRecords {
@@ -85,6 +87,20 @@ public final class SimRecords {
             }
         }
         return records;
+    }
+
+    /** Returns the keys of a batch's records by offset. A missing key is empty. */
+    public Map<Long, String> keys(ByteBuffer batch) {
+        BatchView view = BatchView.of(batch, batch.position());
+        Map<Long, String> keys = new TreeMap<>();
+        if (!view.isControl()) {
+            reader.open(view);
+            while (reader.next()) {
+                byte[] key = reader.record().copyKey();
+                keys.put(reader.record().offset(), key == null ? "" : text(key));
+            }
+        }
+        return keys;
     }
 
     private static String text(RecordHeader header) {

@@ -45,8 +45,15 @@ final class Clerk {
         if (!open.isEmpty()) {
             InstanceView instance = dice.pick(open);
             shop.ledger.excuse(partition.order(instance), "cancelled");
-            send(partition, request(PipelineOrder.ORDER_COMPENSATE, instance));
+            cancel(partition, instance);
         }
+    }
+
+    /** Only a careful clerk asks for the compensation. */
+    private void cancel(ShopPartition partition, InstanceView instance) {
+        PipelineOrder order =
+                shop.plan.defaults() ? PipelineOrder.ORDER_CANCEL : PipelineOrder.ORDER_COMPENSATE;
+        send(partition, request(order, instance));
     }
 
     void setPaused(ShopPartition partition, boolean paused) {
@@ -73,7 +80,7 @@ final class Clerk {
                         redrives.remove(order);
                         shop.scene.reached(ShopSituation.REDRIVEN);
                         if (dice.chance(0.5)) {
-                            send(partition, request(PipelineOrder.ORDER_COMPENSATE, instance));
+                            cancel(partition, instance);
                         }
                     });
         } else if (!instance.phase().isEnded()) {
@@ -183,11 +190,14 @@ final class Clerk {
     }
 
     private void unpark(ShopPartition partition, InstanceView instance, StageSpec stage) {
+        if (shop.plan.muteCarrier() && stage.name().equals(ShopGraph.SHIP)) {
+            shop.scene.reached(ShopSituation.SHIPMENT_PARKED_BY_DEFAULT);
+        }
         // A look at the ledger would block the key of a compensation, which must still run.
         boolean resolvable =
                 hasSafeguards() && stage.await() == null && stage.onFailure().isEmpty();
         if (dice.chance(0.3)) {
-            send(partition, request(PipelineOrder.ORDER_COMPENSATE, instance));
+            cancel(partition, instance);
         } else if (resolvable && dice.chance(0.6)) {
             resolve(partition, instance, stage);
         } else {

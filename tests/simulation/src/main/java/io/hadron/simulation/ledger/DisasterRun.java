@@ -19,9 +19,9 @@ public final class DisasterRun implements RunPart {
     private final Results results;
     private int left;
 
-    public DisasterRun(RunScene scene, Surroundings around, Mixture mixture) {
+    public DisasterRun(RunScene scene, Surroundings around, Mixture mixture, boolean defaults) {
         this.scene = scene;
-        this.run = new LedgerRun(scene, around, mixture);
+        this.run = new LedgerRun(scene, around, mixture, defaults);
         this.results = new Results(run.shop);
         Disaster first = scene.dice.pick(List.of(Disaster.values()));
         boolean returns = first == Disaster.PLANNED_PROMOTION && scene.dice.chance(0.5);

@@ -11,7 +11,9 @@ import io.hadron.simulation.broker.SimEvent;
 import io.hadron.simulation.workflow.PushedTask;
 import io.hadron.simulation.world.Dice;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** The code of the stages. It calls the ledger's services with the task's idempotency key. */
@@ -34,6 +36,7 @@ final class Handlers {
     private final Shoppers shoppers;
     private final Dice dice;
     private final double losses;
+    private final Map<Work, Integer> shipments = new HashMap<>();
 
     Handlers(Shop shop, Shoppers shoppers) {
         this.shop = shop;
@@ -91,12 +94,12 @@ final class Handlers {
         }
     }
 
-    /** Trusts the task: only a cause that is called uncertain is looked up. */
+    /** Trusts the task: only a careful author looks up a cause, if it is called uncertain. */
     private boolean owesMoney(ShopPartition partition, String stage, PushedTask task) {
         TaskHead head = task.head();
         String doubted = stage.equals(ShopGraph.VOID) ? ShopGraph.CHARGE : ShopGraph.SHIP;
         boolean happened = task.inputs().inputs().containsKey(ShopGraph.LABEL);
-        if (head.getCause().getUncertainStage().equals(doubted)) {
+        if (!shop.plan.defaults() && head.getCause().getUncertainStage().equals(doubted)) {
             shop.scene.reached(ShopSituation.UNCERTAIN_CAUSE);
             happened =
                     shop.ledger.lookUp(
@@ -106,6 +109,12 @@ final class Handlers {
     }
 
     private Ledger.Luck luck(Work work) {
+        if (shop.plan.muteCarrier()
+                && work.kind() == Work.Kind.SHIP
+                && shipments.merge(work, 1, Integer::sum)
+                        <= shop.stage(ShopGraph.SHIP).maxAttempts()) {
+            return Ledger.Luck.ANSWER_LOST;
+        }
         // Other stages fail less often, or few orders would get to their charge.
         if (!shop.scene.isFaulty()
                 || !dice.chance(work.kind() == Work.Kind.OTHER ? losses / 3 : losses)) {

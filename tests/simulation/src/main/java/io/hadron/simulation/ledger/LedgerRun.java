@@ -26,6 +26,7 @@ import io.hadron.simulation.sabotage.LedgerSabotage;
 import io.hadron.simulation.sabotage.PlantedBug;
 import io.hadron.simulation.world.Dice;
 import io.hadron.simulation.world.Mixture;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,14 +47,21 @@ public final class LedgerRun implements RunPart {
     private final Shoppers shoppers;
     private final Handlers handlers;
     private final Clerk clerk;
+    private final DefaultTrials trials;
     private final Map<String, ShopWorker> workers = new TreeMap<>();
+
+    /** The orders whose instances were seen. */
+    private final Set<String> known = new HashSet<>();
 
     /** The most workers of a stage on one partition. */
     private final int crew;
 
     private long healedMs;
 
-    public LedgerRun(RunScene scene, Surroundings around, Mixture mixture) {
+    /**
+     * @param defaults the documents have no safety options
+     */
+    public LedgerRun(RunScene scene, Surroundings around, Mixture mixture, boolean defaults) {
         this.scene = scene;
         this.dice = scene.dice;
         this.crew = dice.pick(List.of(1, 1, 2));
@@ -61,19 +69,27 @@ public final class LedgerRun implements RunPart {
         // A run with disasters or dense streams is founded at the newest level.
         boolean steady = scene.controller().state().featureLevel() == FeatureLevel.NEWEST;
         boolean raisesLater = dice.chance(0.1) && !steady && scene.bug == PlantedBug.NONE;
-        boolean safeguards = !raisesLater && scene.bug != PlantedBug.LEDGER_RULES_OF_LEVEL_12;
+        int earlier = defaults ? FeatureLevel.HANDLERS : FeatureLevel.WORKFLOWS;
+        int level = raisesLater ? earlier : LedgerSabotage.level(scene.bug);
+        boolean safeguards = level >= FeatureLevel.OUTCOMES;
+        ShopPlan plan =
+                defaults
+                        ? ShopPlan.ofDefaults(new Dice(graphSeed + 1), scene.controller().load())
+                        : ShopPlan.CAREFUL;
         this.shop =
                 new Shop(
                         scene,
                         around.forClient(),
-                        new ShopGraph(graphSeed, safeguards),
+                        new ShopGraph(graphSeed, level, plan),
                         own -> new OrdinaryDays(own, ~graphSeed, safeguards));
         this.shoppers = new Shoppers(shop, mixture.control().skewMs());
         this.handlers = new Handlers(shop, shoppers);
         this.clerk = new Clerk(shop, handlers);
+        this.trials = new DefaultTrials(shop, clerk);
         if (safeguards && !steady) {
-            raiseLevel();
+            raiseLevel(level);
         }
+        trials.begin();
         resize(dice.pick(List.of(1, 1, 2, 2, 3)));
         declare(shop.graph);
         shop.days.planDeploy(
@@ -91,8 +107,7 @@ public final class LedgerRun implements RunPart {
         }
         if (raisesLater) {
             shop.awaitsRaise = true;
-            scene.scheduler.after(
-                    dice.between(500, 3_000), () -> upgrade(new ShopGraph(graphSeed, true)));
+            scene.scheduler.after(dice.between(500, 3_000), () -> upgrade(graphSeed));
         }
         if (dice.chance(0.2) && safeguards && scene.controller().load() != Load.DISASTERS) {
             scene.scheduler.after(dice.between(500, 4_000), this::grow);
@@ -116,28 +131,33 @@ public final class LedgerRun implements RunPart {
         }
     }
 
-    private void raiseLevel() {
+    private void raiseLevel(int level) {
         require(
                 scene.controller()
                         .apply(
                                 new MetadataCommand.RaiseLevel(
-                                        scene.controller().state().clusterId(),
-                                        scene.bug == PlantedBug.LEDGER_RULES_OF_LEVEL_18
-                                                ? FeatureLevel.TIERING
-                                                : FeatureLevel.NEWEST,
-                                        0)));
+                                        scene.controller().state().clusterId(), level, 0)));
     }
 
     private void declare(ShopGraph graph) {
         require(apply(WorkflowPlan.wish(LedgerSabotage.spec(scene.bug, graph.spec()))));
     }
 
-    /** Orders count as new from the time when every partition has the new rules. */
-    private void upgrade(ShopGraph graph) {
+    /**
+     * Orders count as new from the time when every partition has the new rules. A default document
+     * stays as it is stored.
+     */
+    private void upgrade(long graphSeed) {
         if (!open().isEmpty()) {
             scene.reached(ShopSituation.LEVEL_RAISED_UNDER_OPEN_ORDER);
         }
-        raiseLevel();
+        raiseLevel(FeatureLevel.NEWEST);
+        if (shop.plan.defaults()) {
+            scene.repeat(
+                    100, () -> shop.awaitsRaise, () -> shop.awaitsRaise = !trials.haveAllHeard());
+            return;
+        }
+        var graph = new ShopGraph(graphSeed, FeatureLevel.NEWEST, shop.plan);
         declare(graph);
         scene.repeat(
                 100,
@@ -168,9 +188,22 @@ public final class LedgerRun implements RunPart {
 
     private void watchPartitions() {
         while (shop.partitions.size() < scene.stream(WorkflowPlan.INPUT).spec().partitions()) {
-            shop.partitions.add(
-                    new ShopPartition(
-                            scene, shop.input, shop.partitions.size(), this::callWorkers));
+            var partition =
+                    new ShopPartition(scene, shop.input, shop.partitions.size(), this::callWorkers);
+            if (shop.plan.shortRetention()) {
+                partition.onCommit = () -> readEnded(partition);
+            }
+            shop.partitions.add(partition);
+        }
+    }
+
+    /** Ended instances go with the input's retention, so they are read at once. */
+    private void readEnded(ShopPartition partition) {
+        for (InstanceView instance : partition.instances()) {
+            if (instance.phase().isEnded()) {
+                known.add(partition.order(instance));
+                clerk.readTimeline(partition, instance);
+            }
         }
     }
 
@@ -246,7 +279,9 @@ public final class LedgerRun implements RunPart {
 
     private void tidy() {
         for (ShopPartition partition : shop.partitions) {
-            clerk.setPaused(partition, false);
+            if (scene.scheduler.now() >= shop.resumeMs) {
+                clerk.setPaused(partition, false);
+            }
             for (InstanceView instance : partition.instances()) {
                 clerk.tidy(partition, instance);
                 if (!scene.isFaulty()) {
@@ -293,13 +328,13 @@ public final class LedgerRun implements RunPart {
         return shoppers.isIdle()
                 && shop.partitions.stream().allMatch(ShopPartition::hasCaughtUp)
                 && open().isEmpty()
+                && !trials.awaitsExpiry()
                 && workers.values().stream().allMatch(ShopWorker::isIdle);
     }
 
     @Override
     public void finish() {
         Map<String, Ledger.Standing> standings = new TreeMap<>();
-        Set<String> known = new HashSet<>();
         for (ShopPartition partition : shop.partitions) {
             for (InstanceView instance : partition.instances()) {
                 clerk.readTimeline(partition, instance);
@@ -315,7 +350,11 @@ public final class LedgerRun implements RunPart {
                 }
             }
         }
-        shop.ledger.check(order -> standings.getOrDefault(order, Ledger.Standing.ENDED)).stream()
+        trials.finish();
+        List<Breach> breaches = new ArrayList<>(shop.ledger.checkStarts(known::contains));
+        breaches.addAll(
+                shop.ledger.check(order -> standings.getOrDefault(order, Ledger.Standing.ENDED)));
+        breaches.stream()
                 .filter(this::wasPromised)
                 .forEach(breach -> scene.cluster.audit().problem("ledger " + breach));
         shop.ledger.checkSurvival(known::contains).stream()
@@ -324,7 +363,9 @@ public final class LedgerRun implements RunPart {
         if (isAtRest()) {
             shop.partitions.forEach(ShopPartition::finish);
         } else if (standings.isEmpty()) {
-            scene.broken(Rule.G5_ALL_END, RESTLESS);
+            scene.broken(
+                    Rule.G5_ALL_END,
+                    trials.awaitsExpiry() ? "ended orders outlast the retention" : RESTLESS);
         }
         Ledger.Totals totals = shop.ledger.totals();
         reached(ShopSituation.SHIPPED, totals.shipments());

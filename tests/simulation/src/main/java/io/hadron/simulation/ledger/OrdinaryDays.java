@@ -33,6 +33,7 @@ final class OrdinaryDays {
     private final double hangs;
     private final boolean deploys;
     private final Set<String> slept = new HashSet<>();
+    private final Set<Work> asked = new HashSet<>();
     private final Map<Work, Boolean> deadly = new HashMap<>();
     private final Set<Death> deaths = new HashSet<>();
 
@@ -74,17 +75,26 @@ final class OrdinaryDays {
 
     /** Returns the answer to a rate limit, or null if the service takes the call. */
     Handlers.@Nullable Result limited(Work work) {
-        if (!strikes(limits)) {
+        // A first "later" is never overdue. An outage can make a second one so.
+        boolean once = shop.plan.shortWithin();
+        if (once ? !asked.add(work) : !strikes(limits)) {
             return null;
         }
         shop.ledger.postponed(work);
         shop.scene.reached(ShopSituation.POSTPONED);
+        boolean afterPause =
+                once && shop.resumeMs > 0 && shop.scene.scheduler.now() >= shop.resumeMs;
+        if (afterPause) {
+            shop.scene.reached(ShopSituation.POSTPONED_AFTER_PAUSE);
+        }
         long delayMs =
-                dice.chance(0.1) && slept.add(work.order()) ? SLEEP_MS : dice.between(0, 200);
+                !once && dice.chance(0.1) && slept.add(work.order())
+                        ? SLEEP_MS
+                        : dice.between(0, 200);
         return new Handlers.Result(
                 TaskReport.newBuilder()
                         .setKind(TaskReportKind.TASK_RETRY)
-                        .setLater(true)
+                        .setLater(LedgerSabotage.isPostponed(shop.scene.bug, afterPause))
                         .setDelayMs(delayMs)
                         .setReason("429")
                         .build(),

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Shop {
     final RunScene scene;
     final Surroundings around;
+    final ShopPlan plan;
     final Ledger ledger;
     final SimRecords records = new SimRecords();
     final List<ShopPartition> partitions = new ArrayList<>();
@@ -32,6 +33,9 @@ final class Shop {
     final Set<String> oldOrders = new HashSet<>();
 
     boolean awaitsRaise;
+
+    /** The end of the long pause; 0 before its beginning. */
+    long resumeMs;
 
     /** The input of the present site. */
     QualifiedName input = WorkflowPlan.INPUT;
@@ -50,6 +54,7 @@ final class Shop {
     Shop(RunScene scene, Surroundings around, ShopGraph graph, Function<Shop, OrdinaryDays> days) {
         this.scene = scene;
         this.around = around;
+        this.plan = graph.plan;
         this.graph = graph;
         this.days = days.apply(this);
         Dice dice = scene.dice.split();

@@ -4,8 +4,12 @@ import io.hadron.core.cluster.planner.PipelineHazards;
 import io.hadron.core.cluster.planner.Warning;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.EventRules;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.OnUnknown;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.Postponement;
+import io.hadron.core.model.Problem;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StartPosition;
 import io.hadron.simulation.controller.WorkflowPlan;
@@ -19,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Draws a workflow around charge, ship and refund. It follows the guide's advice, so an unbalanced
- * order is the broker's fault: the refund names every stage from the charge to the shipment, and an
- * unknown outcome is parked or looked up.
+ * order is the broker's fault: the refund names every stage from the charge to the shipment. A
+ * careful author also says for each stage whether an unknown outcome is parked or looked up.
  */
 final class ShopGraph {
     static final String TRIGGER = "order.created";
@@ -41,18 +45,23 @@ final class ShopGraph {
     /** Outlasts the faults, so that no outage explains a late result. */
     private static final Duration LONG_LIMIT = Duration.ofSeconds(12);
 
+    final ShopPlan plan;
+
     private final Dice dice;
+    private final int level;
     private final boolean safeguards;
     private final boolean hasty;
     private final List<Draft> drafts = new ArrayList<>();
     private final PipelineSpec spec;
 
     /**
-     * @param safeguards false gives the same graph without the fields of feature level 13
+     * @param level a lower feature level gives the same graph without the newer fields
      */
-    ShopGraph(long seed, boolean safeguards) {
+    ShopGraph(long seed, int level, ShopPlan plan) {
+        this.plan = plan;
         this.dice = new Dice(seed);
-        this.safeguards = safeguards;
+        this.level = level;
+        this.safeguards = level >= FeatureLevel.OUTCOMES;
         this.hasty = dice.chance(0.25);
         drawStages();
         List<StageSpec> stages =
@@ -76,7 +85,7 @@ final class ShopGraph {
                         PipelineSpec.DEFAULT_HISTORY,
                         dice.chance(0.3) ? WorkflowPlan.RESULTS.name() : null,
                         stages,
-                        dice.chance(0.5),
+                        dice.chance(0.5) && !plan.defaults(),
                         events);
     }
 
@@ -124,12 +133,17 @@ final class ShopGraph {
         return hasty;
     }
 
-    /** Tells whether a plan warns that a dead letter of this stage leaves the charge. */
+    /**
+     * Tells whether a plan says that a dead letter of this stage leaves the charge. It may refuse
+     * such a document, but older versions have stored them.
+     */
     boolean warnsOf(String stage) {
-        return PipelineHazards.of(List.of(WorkflowPlan.wish(spec))).warnings().stream()
-                .map(Warning::message)
+        PipelineHazards hazards = PipelineHazards.of(List.of(WorkflowPlan.wish(spec)));
+        return Stream.concat(
+                        hazards.warnings().stream().map(Warning::message),
+                        hazards.problems().stream().map(Problem::message))
                 .anyMatch(text ->
-                        text.startsWith("if " + stage + " is given up")
+                        text.contains("if " + stage + " is given up")
                                 && text.contains("undo " + CHARGE));
     }
 
@@ -295,7 +309,24 @@ final class ShopGraph {
                     each,
                     onFailure,
                     uses,
-                    parks && await == null);
+                    onUnknown(),
+                    plan.shortWithin() && await == null
+                            ? ShopPlan.SHORT_TIME
+                            : Postponement.DEFAULT_WITHIN,
+                    null,
+                    null,
+                    null,
+                    null);
+        }
+
+        private OnUnknown onUnknown() {
+            if (plan.defaults() || await != null) {
+                return OnUnknown.DEFAULT;
+            }
+            if (parks) {
+                return OnUnknown.PARK;
+            }
+            return level >= FeatureLevel.SAFE_DEFAULTS ? OnUnknown.FAIL : OnUnknown.DEFAULT;
         }
     }
 }

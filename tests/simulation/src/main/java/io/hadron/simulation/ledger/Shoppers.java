@@ -169,8 +169,11 @@ final class Shoppers {
                 return; // a lost order that is placed again is new work
             }
             int era = shop.era;
-            // Only `unique` drops a repeated trigger, and only within one partition.
-            boolean repeatable = !trigger || (spec.unique() && !shop.oldOrders.contains(order));
+            // A careful shop repeats a trigger only with `unique`. A repeat keeps its partition.
+            boolean repeatable =
+                    !trigger
+                            || ((shop.plan.defaults() || spec.unique())
+                                    && !shop.oldOrders.contains(order));
             boolean promised =
                     placed
                             || (spec.events().earlyEvents() != null
@@ -219,13 +222,24 @@ final class Shoppers {
         private void acknowledge(SimEvent event, boolean promised) {
             if (event.type().equals(ShopGraph.TRIGGER)) {
                 if (placed) {
-                    scene.reached(ShopSituation.TRIGGER_REPEATED);
+                    scene.reached(
+                            spec.unique()
+                                    ? ShopSituation.TRIGGER_REPEATED
+                                    : ShopSituation.TRIGGER_REPEATED_WITHOUT_UNIQUE);
+                } else if (waitsBeyondRetention()) {
+                    scene.reached(ShopSituation.ORDER_PAUSED_BEYOND_RETENTION);
                 }
                 placed = true;
                 shop.ledger.placed(order);
             } else if (promised && sure(event.type()).add(event.id()) && isInTime(event.type())) {
                 shop.ledger.acknowledged(order, event.type(), event.id());
             }
+        }
+
+        private boolean waitsBeyondRetention() {
+            return shop.plan.shortRetention()
+                    && shop.partitions.get(home).isPaused()
+                    && shop.resumeMs - scene.scheduler.now() > ShopPlan.SHORT_TIME.toMillis();
         }
 
         /** No wait begins before its order, whatever the clocks of two leaders show. */

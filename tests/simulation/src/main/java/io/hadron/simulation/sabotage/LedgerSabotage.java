@@ -1,9 +1,13 @@
 package io.hadron.simulation.sabotage;
 
 import io.hadron.core.model.EventRules;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.OnUnknown;
 import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.Retention;
 import io.hadron.core.model.StageSpec;
 import io.hadron.proto.wire.TaskReport;
+import java.time.Duration;
 
 /** Plants the bugs that the ledger must find, in the manner of {@link WorkflowSabotage}. */
 public final class LedgerSabotage {
@@ -11,6 +15,32 @@ public final class LedgerSabotage {
     public static final String NEW_OUTPUT = "tracking";
 
     private LedgerSabotage() {}
+
+    /** Returns the feature level of the cluster. */
+    public static int level(PlantedBug bug) {
+        return switch (bug) {
+            case LEDGER_RULES_OF_LEVEL_12 -> FeatureLevel.WORKFLOWS;
+            case LEDGER_RULES_OF_LEVEL_18 -> FeatureLevel.TIERING;
+            case LEDGER_DEFAULTS_OF_LEVEL_19 -> FeatureLevel.HANDLERS;
+            default -> FeatureLevel.NEWEST;
+        };
+    }
+
+    /** Returns the retention that the partitions get for a document with only a time. */
+    public static Retention retention(PlantedBug bug, Duration time) {
+        return new Retention(time, null)
+                .withDeletesUnfinished(bug == PlantedBug.LEDGER_DEFAULT_AGE_DELETES_UNFINISHED);
+    }
+
+    /** Returns the key of an output, as a reader gets it. */
+    public static String outputKey(PlantedBug bug, String stored) {
+        return bug == PlantedBug.LEDGER_DEFAULT_OUTPUT_LOSES_KEY ? "" : stored;
+    }
+
+    /** Tells whether the leader takes a {@code later} as one, and not as a failed attempt. */
+    public static boolean isPostponed(PlantedBug bug, boolean afterPause) {
+        return !afterPause || bug != PlantedBug.LEDGER_DEFAULT_PAUSE_USES_UP_WITHIN;
+    }
 
     /** Returns the idempotency key that a handler gets. */
     public static String key(PlantedBug bug, String sent, int attempt) {
@@ -58,24 +88,18 @@ public final class LedgerSabotage {
                 spec.deadLetter(),
                 spec.stages().stream().map(stage -> stage(bug, stage)).toList(),
                 spec.unique(),
-                bug == PlantedBug.LEDGER_EARLY_EVENT_DROPPED
-                        ? new EventRules(events.cancelOn(), null, events.dedupe())
-                        : events);
+                new EventRules(
+                        events.cancelOn(),
+                        bug == PlantedBug.LEDGER_EARLY_EVENT_DROPPED ? null : events.earlyEvents(),
+                        bug == PlantedBug.LEDGER_DEFAULT_REPEAT_STARTS_AGAIN
+                                ? Duration.ZERO
+                                : events.dedupe()));
     }
 
     private static StageSpec stage(PlantedBug bug, StageSpec stage) {
-        return new StageSpec(
-                stage.name(),
-                stage.after(),
-                stage.dependencies(),
-                stage.outputs(),
-                stage.timeout(),
-                stage.maxAttempts(),
-                stage.backoff(),
-                stage.await(),
-                stage.each(),
-                stage.onFailure(),
-                stage.uses(),
-                stage.parksUnknown() && bug != PlantedBug.LEDGER_UNKNOWN_IS_FAILED);
+        boolean fails =
+                bug == PlantedBug.LEDGER_UNKNOWN_IS_FAILED
+                        || bug == PlantedBug.LEDGER_DEFAULT_UNKNOWN_IS_FAILED;
+        return fails && stage.hasWorker() ? stage.withOnUnknown(OnUnknown.FAIL) : stage;
     }
 }

@@ -248,6 +248,20 @@ public enum PlantedBug {
     LEDGER_REASON_LOST("ledger H2"),
     /** The cluster stays at feature level 18, whose rules do not spare healthy work. */
     LEDGER_RULES_OF_LEVEL_18("ledger H1"),
+    /** A stage without {@code onUnknown} fails if its outcome is unknown. */
+    LEDGER_DEFAULT_UNKNOWN_IS_FAILED("ledger W3"),
+    /** A pipeline without {@code unique} starts a repeated trigger again. */
+    LEDGER_DEFAULT_REPEAT_STARTS_AGAIN("ledger W2, ledger W3"),
+    /** A plain cancellation abandons its instance. */
+    LEDGER_DEFAULT_CANCEL_ABANDONS("ledger W3"),
+    /** Age deletes the records that a pipeline has not read. */
+    LEDGER_DEFAULT_AGE_DELETES_UNFINISHED("ledger W7"),
+    /** An output does not inherit the key of its instance. */
+    LEDGER_DEFAULT_OUTPUT_LOSES_KEY("ledger W8"),
+    /** A pause uses up {@code retry.within}. */
+    LEDGER_DEFAULT_PAUSE_USES_UP_WITHIN("ledger H1"),
+    /** The cluster stays at feature level 19, whose defaults lose work and repeat it. */
+    LEDGER_DEFAULTS_OF_LEVEL_19("ledger W2, ledger W3, ledger W7"),
     /** A checkpoint writes its new rows, but not its deletions. */
     LEDGER_ROWS_NOT_DELETED("G6"),
     /** All rounds get the keys of the first. */
@@ -349,6 +363,11 @@ public enum PlantedBug {
 
     public boolean needsLedger() {
         return name().startsWith("LEDGER_");
+    }
+
+    /** Whether the bug shows only in a shop whose documents have no safety options. */
+    public boolean needsDefaults() {
+        return name().startsWith("LEDGER_DEFAULT");
     }
 
     public boolean needsLoops() {

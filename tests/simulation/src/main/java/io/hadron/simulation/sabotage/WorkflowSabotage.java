@@ -139,6 +139,10 @@ public final class WorkflowSabotage {
     /** Returns an order as the leader gets it. */
     public static PipelineOrderRequest order(PlantedBug bug, PipelineOrderRequest request) {
         PipelineOrder order = request.getOrder();
+        if (bug == PlantedBug.LEDGER_DEFAULT_CANCEL_ABANDONS
+                && order == PipelineOrder.ORDER_CANCEL) {
+            return request.toBuilder().setAbandon(true).build();
+        }
         if (bug == PlantedBug.CANCEL_WITHOUT_COMPENSATION
                 && order == PipelineOrder.ORDER_COMPENSATE) {
             order = PipelineOrder.ORDER_CANCEL;
