@@ -156,13 +156,13 @@ public final class Customers implements AutoCloseable {
         return random.nextInt(publisher.partitions());
     }
 
-    /** Tries once to cancel an order with compensation. */
+    /** Tries once to cancel an order. */
     public void cancel(Purchase order, Receipt receipt) {
         ledger.excuse(order.key(), "cancelled");
         try {
             client.admin()
                     .pipelines()
-                    .compensate(Shop.PIPELINE, receipt.partition() + "/" + receipt.offset());
+                    .cancel(Shop.PIPELINE, receipt.partition() + "/" + receipt.offset());
             cancels.incrementAndGet();
         } catch (HadronException e) {
             // The instance is not open, or its leader has died. The books must balance either way.

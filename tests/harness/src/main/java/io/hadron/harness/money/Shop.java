@@ -1,6 +1,7 @@
 package io.hadron.harness.money;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -11,6 +12,9 @@ public final class Shop {
 
     /** The input has at least this many partitions. */
     public static final int PARTITIONS = 3;
+
+    /** Shorter than a pause or the restart of all nodes. */
+    public static final Duration SHORT_RETENTION = Duration.ofSeconds(3);
 
     /** For a charge and a shipment. A timeline keeps three failures, so it shows them all. */
     static final int ATTEMPTS = 3;
@@ -37,7 +41,7 @@ public final class Shop {
             spec:
               input: orders
               triggers: [order.created]
-              unique: key
+              $UNIQUE
               $CANCEL
               stages:
                 - {name: fraud, outputs: [{name: suspect, optional: true}], $PATIENT}
@@ -55,29 +59,48 @@ public final class Shop {
             """;
 
     private static final String PATIENT = "maxAttempts: 10000";
+    private static final String LIMITED = "maxAttempts: " + ATTEMPTS;
+    private static final String UNIQUE = "unique: key";
+    private static final String CANCEL_ON = "cancelOn: [order.withdrawn]";
+    private static final String TIMEOUT = "timeout: 30s";
 
     private Shop() {}
 
+    /** Returns all documents, without a safety option. */
     public static String documents() {
-        return documents(
-                "cancelOn: [order.withdrawn]", "onUnknown: park, maxAttempts: " + ATTEMPTS);
+        return workflow("", CANCEL_ON, LIMITED) + input(PARTITIONS);
     }
 
-    private static String documents(String cancelOn, String retryOfMoney) {
-        return DOCUMENTS
-                        .replace("$CANCEL", cancelOn)
-                        .replace("$MONEY", limits(retryOfMoney))
-                        .replace("$PATIENT", limits(PATIENT))
-                + input(PARTITIONS);
+    /** As {@link #documents}, with the {@link #expiringInput}. */
+    public static String expiringDocuments() {
+        return workflow("", CANCEL_ON, LIMITED) + expiringInput(PARTITIONS);
+    }
+
+    /** As {@link #documents}, with attempts that can outlast a rolling upgrade. */
+    public static String documentsOfLongAttempts() {
+        return documents().replace(TIMEOUT, "timeout: 1h");
+    }
+
+    /** Returns the documents of an author who has written the safety options. */
+    public static String carefulDocuments() {
+        return workflow(UNIQUE, CANCEL_ON, "onUnknown: park, " + LIMITED) + input(PARTITIONS);
     }
 
     /** At that level a restart uses up attempts, so all stages have many. */
     public static String documentsOfLevel12() {
-        return documents("", PATIENT);
+        return workflow(UNIQUE, "", PATIENT) + input(PARTITIONS);
+    }
+
+    private static String workflow(String unique, String cancelOn, String retryOfMoney) {
+        return DOCUMENTS
+                .replace("$UNIQUE", unique)
+                .replace("$CANCEL", cancelOn)
+                .replace("$MONEY", limits(retryOfMoney))
+                .replace("$PATIENT", limits(PATIENT));
     }
 
     private static String limits(String retry) {
-        return "timeout: 30s, retry: {" + retry + ", backoff: {from: 100ms, to: 2s}}";
+        return TIMEOUT + ", retry: {" + retry + ", backoff: {from: 100ms, to: 2s}}";
     }
 
     public static String input(int partitions) {
@@ -87,6 +110,16 @@ public final class Shop {
         spec: {partitions: %d}
         """
                 .formatted(partitions);
+    }
+
+    /** Returns an input that keeps its records only for {@link #SHORT_RETENTION}. */
+    public static String expiringInput(int partitions) {
+        return """
+        kind: Stream
+        metadata: {namespace: shop, name: orders}
+        spec: {partitions: %d, retention: {time: %ds}}
+        """
+                .formatted(partitions, SHORT_RETENTION.toSeconds());
     }
 
     /** Returns the outputs of a stage that is done, in the form of the HTTP API. */

@@ -55,7 +55,7 @@ public final class Trade {
         for (InstanceInfo instance : instances(client).values()) {
             Purchase order = Purchase.of(String.valueOf(instance.event().key()));
             if (order.fate() == Fate.ABANDONED && instance.state().equals("WAITING")) {
-                client.admin().pipelines().compensate(Shop.PIPELINE, instance.id());
+                client.admin().pipelines().cancel(Shop.PIPELINE, instance.id());
                 ledger.decided(new Decision.Cancelled(order.key()));
                 cancelled++;
             }

@@ -43,7 +43,7 @@ public record Order(int number, Fate fate) {
     }
 
     public Event created() {
-        return Event.ofType("order.created", fate.name()).key(key()).id(number);
+        return Event.ofType("order.created", fate.name()).key(key()).source("/shop").id(number);
     }
 
     public Event approved() {

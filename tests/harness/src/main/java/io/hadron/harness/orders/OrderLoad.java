@@ -18,7 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Publishes orders of all fates, approves them, and cancels some with compensation. */
+/** Publishes orders of all fates, approves them, and cancels some. */
 public final class OrderLoad implements AutoCloseable {
     private static final List<Fate> FATES = List.of(Fate.values());
     private static final int PACE_MS = 20;
@@ -75,7 +75,7 @@ public final class OrderLoad implements AutoCloseable {
 
     private boolean cancel(String instance) {
         try {
-            client.admin().pipelines().compensate(Order.PIPELINE, instance);
+            client.admin().pipelines().cancel(Order.PIPELINE, instance);
             return true;
         } catch (HadronException e) {
             return false; // the instance is not open, or its leader has died

@@ -1,5 +1,7 @@
 package io.hadron.harness.scenario;
 
+import io.hadron.client.StartAt;
+import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.client.admin.PipelineInfo;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.Node;
@@ -17,13 +19,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** F109: orders pass restarts, kills, cancels and repeated events, and a ledger judges them. */
+/**
+ * F109: orders pass restarts, kills, pauses, cancels and repeated events, and a ledger judges them.
+ * The documents have no safety options, and the input has a short retention.
+ */
 final class BalancedBooks {
-    /** A round has eight faults, each in a wave of orders. So five rounds have 10,000 orders. */
+    /** A round has nine faults, each in a wave of orders. Five rounds pass 10,000 orders. */
     private static final int WAVE = 250;
 
     private static final int BRIEF_WAVE = 50;
     private static final Duration WAVE_TIME = Duration.ofSeconds(6);
+    private static final int PAUSED_ORDERS = 5;
     private static final int EXAMPLES = 3;
 
     private final Trial trial;
@@ -40,11 +46,12 @@ final class BalancedBooks {
         this.trial = trial;
         stage =
                 trial.stage(
-                                ClusterOptions.direct(3),
+                                ClusterOptions.direct(3)
+                                        .with("HADRON_STORAGE_RETENTION_INTERVAL", "1s"),
                                 WorkloadSpec.USUAL.withRate(20).withoutGroup(),
                                 HttpApi::fixPort)
                         .expectingErrors();
-        stage.apply(Shop.documents());
+        stage.apply(Shop.expiringDocuments());
         watch = new PipelineWatch(stage.cluster(), stage.client(), Shop.PIPELINE, FlowRun.SOON);
         nodes = trial.closing(HttpApi.of(stage.cluster()));
         staff = trial.closing(new Staff(stage.cluster(), nodes, services, trial.work()));
@@ -66,7 +73,8 @@ final class BalancedBooks {
                                         node.stop() == 0, node.name() + " does not stop cleanly"));
             }
             int partitions = Shop.PARTITIONS + round;
-            amidOrders("the input grows", () -> stage.applyInTime(Shop.input(partitions)));
+            amidOrders("the input grows", () -> stage.applyInTime(Shop.expiringInput(partitions)));
+            amidOrders("the workflow pauses beyond the retention", this::pause);
             amidOrders(
                     "a leader is killed",
                     () -> {
@@ -110,6 +118,21 @@ final class BalancedBooks {
         customers.await();
     }
 
+    private void pause() throws Exception {
+        PipelineAdmin pipelines = stage.client().admin().pipelines();
+        pipelines.pause(Shop.PIPELINE);
+        customers.begin(PAUSED_ORDERS, Duration.ofSeconds(1));
+        customers.await();
+        Thread.sleep(Shop.SHORT_RETENTION.multipliedBy(2));
+        trial.expect(watch.figures().lag() > 0, "ledger W7: no order has outlasted the pause");
+        pipelines.resume(Shop.PIPELINE);
+    }
+
+    private boolean hasInputExpired() {
+        return stage.client().admin().offsets(Shop.INPUT, StartAt.first()).stream()
+                .anyMatch(partition -> partition.lowMark() > 0);
+    }
+
     private void judge() throws Exception {
         var audit = new Audit(stage.client(), services, casualties);
         long parked = watch.awaitRest().parked();
@@ -134,6 +157,7 @@ final class BalancedBooks {
             report(audit.breaches());
         }
         report(audit.imbalances(end));
+        trial.expect(hasInputExpired(), "the retention had no effect: finished orders stay");
         trial.operated(services.ledger().totals().orders());
         staff.close();
         nodes.close();

@@ -20,6 +20,7 @@ import io.hadron.harness.workload.WorkloadSpec;
 import io.hadron.history.ledger.Ledger.Answer;
 import io.hadron.history.ledger.Work;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,9 +28,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * F110 and F117: a released version opens orders, and today's version ends them at its own feature
- * level. Each held work has had its effect before the upgrade and is called again after it, so the
- * ledger sees both keys.
+ * F110, F117 and a part of F124: a released version opens orders, and today's version ends them at
+ * its own feature level. Each held work has had its effect before the upgrade and is called again
+ * after it, so the ledger sees both keys.
  */
 final class OpenOrdersUpgrade {
     private static final int ORDERS_OF_A_KIND = 4;
@@ -42,7 +43,9 @@ final class OpenOrdersUpgrade {
         SHIPPING(Fate.PLAIN, "ship"),
         ITEM_BACKING_OFF(Fate.PLAIN, "pick tea"),
         PARKED(Fate.UNDELIVERABLE, "refund"),
-        CANCELLING(Fate.PLAIN, "refund");
+        CANCELLING(Fate.PLAIN, "refund"),
+        /** The carrier never answers. Only documents with few attempts have such orders. */
+        UNANSWERED(Fate.SHIPMENT_UNKNOWN, "ship");
 
         final Fate fate;
         final String step;
@@ -66,21 +69,49 @@ final class OpenOrdersUpgrade {
     private final Set<Work> calledAfter = ConcurrentHashMap.newKeySet();
 
     private OpenOrdersUpgrade(Trial trial, ReleasedBuild build) throws Exception {
+        this(trial, releasedStage(trial, build.classPath()), Shop.documentsOfLevel12());
+    }
+
+    private OpenOrdersUpgrade(Trial trial, Stage stage, String documents) {
         this.trial = trial;
-        String released = build.classPath();
-        stage =
-                trial.stage(
-                                ClusterOptions.direct(3),
-                                WorkloadSpec.USUAL.withRate(20).withoutGroup(),
-                                node -> node.install(released))
-                        .expectingErrors();
-        stage.apply(Shop.documentsOfLevel12());
+        this.stage = stage;
+        stage.apply(documents);
         watch = new PipelineWatch(stage.cluster(), stage.client(), Shop.PIPELINE, FlowRun.SOON);
         customers = trial.closing(new Customers(stage.client(), services.ledger(), trial.seed()));
         worker =
                 trial.closing(
                         new JavaWorker("worker", this::serve).start(stage.cluster().contact()));
         trial.closing(() -> orders.values().forEach(held -> held.released().countDown()));
+    }
+
+    private static Stage releasedStage(Trial trial, String released) throws Exception {
+        return trial.stage(
+                        ClusterOptions.direct(3),
+                        WorkloadSpec.USUAL.withRate(20).withoutGroup(),
+                        node -> node.install(released))
+                .expectingErrors();
+    }
+
+    /** Opens orders of all kinds from documents without safety options, and ends one more. */
+    static OpenOrdersUpgrade openWithDefaults(Trial trial, Stage stage)
+            throws InterruptedException {
+        var shop = new OpenOrdersUpgrade(trial, stage, Shop.documentsOfLongAttempts());
+        shop.open(EnumSet.allOf(Halt.class));
+        shop.customers.place(new Purchase(shop.orders.size(), Fate.PLAIN));
+        shop.watch.await("V1: no order ends", now -> now.instances().done() > 0);
+        return shop;
+    }
+
+    /** The stored document must now park an unknown outcome, and drop a repeated trigger. */
+    void endWithDefaults() throws InterruptedException {
+        var ended = new Purchase(orders.size(), Fate.PLAIN);
+        trial.expect(!instances(ended).isEmpty(), "the upgrade has deleted an ended instance");
+        release(List.copyOf(orders.values()), 0);
+        var repeated = new Purchase(orders.size() + 1, Fate.PLAIN);
+        customers.place(repeated);
+        customers.place(repeated);
+        watch.awaitRest();
+        judge(new Audit(stage.client(), services, new Casualties()));
     }
 
     static void play(Trial trial) throws Exception {
@@ -128,7 +159,7 @@ final class OpenOrdersUpgrade {
         release(first, second.size());
 
         // The other orders are also read back from the new formats, under a newer revision.
-        stage.apply(Shop.documents());
+        stage.apply(Shop.carefulDocuments());
         PipelineScenarios.killAll(stage);
         stage.heal(false);
         stage.awaitWhole();
@@ -139,14 +170,22 @@ final class OpenOrdersUpgrade {
 
         var audit = new Audit(stage.client(), services, new Casualties());
         audit.imbalances(watch.awaitRest()).forEach(trial::problem);
+        judge(audit);
+    }
+
+    private void judge(Audit audit) {
         audit.breaches().stream().limit(FlowRun.MAX_PROBLEMS).forEach(trial::problem);
         trial.note(audit.sums() + "; " + orders.size() + " were open during the upgrade");
         worker.close();
     }
 
     private List<Held> open() throws InterruptedException {
+        return open(EnumSet.complementOf(EnumSet.of(Halt.UNANSWERED)));
+    }
+
+    private List<Held> open(Set<Halt> halts) throws InterruptedException {
         List<Held> opened = new ArrayList<>();
-        for (Halt halt : Halt.values()) {
+        for (Halt halt : halts) {
             for (int i = 0; i < ORDERS_OF_A_KIND; i++) {
                 var order = new Purchase(orders.size(), halt.fate);
                 var held = new Held(order, halt, new CountDownLatch(1));
@@ -169,14 +208,14 @@ final class OpenOrdersUpgrade {
 
     private boolean isHalted(Held held) {
         boolean called = has(calledBefore, held, held.halt().step);
-        return instances(held).stream()
+        return instances(held.order()).stream()
                 .anyMatch(instance ->
                         switch (held.halt()) {
                             case WAITING -> instance.state().equals("WAITING");
                             case PARKED -> called && instance.state().equals("PARKED");
                             case CANCELLING ->
                                     called && instance.cancelling() && instance.ended() == null;
-                            case CHARGING, SHIPPING, ITEM_BACKING_OFF ->
+                            case CHARGING, SHIPPING, ITEM_BACKING_OFF, UNANSWERED ->
                                     called && instance.state().equals("RUNNING");
                         });
     }
@@ -216,12 +255,15 @@ final class OpenOrdersUpgrade {
                 stage.client()
                         .admin()
                         .pipelines()
-                        .retry(Shop.PIPELINE, instances(held).getFirst().id());
+                        .retry(Shop.PIPELINE, instances(held.order()).getFirst().id());
             }
         }
+        long unanswered = group.stream().filter(held -> held.halt() == Halt.UNANSWERED).count();
         watch.await(
                 "W5: orders of the released version do not end",
-                now -> now.instances().open() <= remaining);
+                now ->
+                        now.instances().open()
+                                <= remaining + Math.min(unanswered, now.instances().parked()));
         group.forEach(this::checkEnd);
     }
 
@@ -230,20 +272,21 @@ final class OpenOrdersUpgrade {
                 switch (held.halt()) {
                     case PARKED -> "COMPENSATED";
                     case CANCELLING -> "CANCELLED";
+                    case UNANSWERED -> "PARKED";
                     case WAITING, CHARGING, SHIPPING, ITEM_BACKING_OFF -> "DONE";
                 };
-        List<String> states = instances(held).stream().map(InstanceInfo::state).toList();
+        List<String> states = instances(held.order()).stream().map(InstanceInfo::state).toList();
         trial.expect(states.equals(List.of(due)), "ledger W4: " + held + " ends as " + states);
         trial.expect(
                 has(calledAfter, held, held.halt().step),
                 "the ledger saw no key after the upgrade for " + held);
     }
 
-    private List<InstanceInfo> instances(Held held) {
+    private List<InstanceInfo> instances(Purchase order) {
         return stage.client()
                 .admin()
                 .pipelines()
-                .instances(Shop.PIPELINE, InstanceFilter.ALL.withKey(held.order().key()));
+                .instances(Shop.PIPELINE, InstanceFilter.ALL.withKey(order.key()));
     }
 
     private static boolean has(Set<Work> called, Held held, String step) {

@@ -23,6 +23,18 @@ public record Operator(Cluster cluster, Path folder, Duration patience) {
     /** Runs a command, and returns which of the expected exit codes it had. */
     public int hadron(List<Integer> expected, String... words)
             throws IOException, InterruptedException {
+        return run(expected, Files.createTempFile(folder, words[0], ".out"), words);
+    }
+
+    /** Runs a command that must succeed, and returns all that it has printed. */
+    String output(String... words) throws IOException, InterruptedException {
+        Path output = Files.createTempFile(folder, words[0], ".out");
+        run(List.of(0), output, words);
+        return Files.readString(output);
+    }
+
+    private int run(List<Integer> expected, Path output, String... words)
+            throws IOException, InterruptedException {
         var builder =
                 new ProcessBuilder(
                         Jvm.command(
@@ -36,7 +48,6 @@ public record Operator(Cluster cluster, Path folder, Duration patience) {
         variables.keySet().removeIf(variable -> variable.startsWith("HADRON_"));
         variables.put("XDG_CONFIG_HOME", folder.toString());
         variables.putAll(cluster.clientVariables());
-        Path output = Files.createTempFile(folder, words[0], ".out");
         Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
         try {
             if (!process.waitFor(patience) || !expected.contains(process.exitValue())) {

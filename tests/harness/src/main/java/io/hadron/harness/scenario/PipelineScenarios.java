@@ -88,8 +88,8 @@ final class PipelineScenarios {
                         ManyWaits::play),
                 Scenario.of(
                         "F109",
-                        "10,000 orders with Java and HTTP workers: restarts, kills, cancels, repeated events, more partitions",
-                        "ledger W1-W5",
+                        "10,000 orders with Java and HTTP workers: restarts, kills, pauses, cancels, repeated events, more partitions",
+                        "ledger W1-W5 W7",
                         5,
                         BalancedBooks::play),
                 Scenario.of(

@@ -113,7 +113,7 @@ final class Upgrades {
                 Scenario.of(
                         "F124",
                         "rolling upgrade from version 1.2, downgrade, and upgrade again",
-                        "P1 C1 C2 C7",
+                        "P1 C1 C2 C7; ledger W1-W5",
                         1,
                         trial -> play(trial, ReleasedBuild.LATEST, 3),
                         Need.HISTORY));
@@ -124,7 +124,7 @@ final class Upgrades {
         return Scenario.of(
                 "F124",
                 "rolling upgrade from the latest release",
-                "P1 C1 C2 C7",
+                "P1 C1 C2 C7; ledger W1-W5",
                 1,
                 trial -> play(trial, ReleasedBuild.LATEST, 3, 1),
                 Need.HISTORY);
@@ -146,14 +146,22 @@ final class Upgrades {
         for (ClientProgram program : programs) {
             program.awaitBegun();
         }
+        StoredDefaults stored =
+                build.level() == FeatureLevel.HANDLERS ? new StoredDefaults(trial, stage) : null;
         List<? extends Node> returning = stage.cluster().nodes().subList(0, goingBack);
         for (int round = 0; round < trial.rounds(); round++) {
             replace(trial, stage, returning, TODAY, "today's");
             replace(trial, stage, returning, released, "the released");
         }
         replaceAll(trial, stage, TODAY, "today's");
+        if (stored != null) {
+            stored.beforeRaise();
+        }
         if (build.level() < FeatureLevel.NEWEST) {
             raiseAndRefuse(trial, stage, build);
+        }
+        if (stored != null) {
+            stored.afterRaise();
         }
         for (ClientProgram program : programs) {
             String complaint = program.finish();

@@ -116,7 +116,8 @@ public final class Aftermath {
         List<Message> found = new ArrayList<>();
         List<PartitionOffsets> ends = client.admin().offsets(stream, StartAt.latest());
         long deadline = System.nanoTime() + DEADLINE_NANOS;
-        try (Reader reader = client.reader(stream).from(StartAt.first()).open()) {
+        try (Reader reader =
+                client.reader(stream).from(StartAt.first()).withAddressed(true).open()) {
             while (!ends.stream()
                     .allMatch(end -> reader.position(end.partition()) >= end.committedEnd())) {
                 Message message = reader.poll(Duration.ofMillis(50));

@@ -69,6 +69,7 @@ public record Flow(int revision, Map<String, Step> stages) {
                         spec:
                           input: %s
                           triggers: [%s]
+                          start: latest
                           ordering: key
                           stages:
                         """

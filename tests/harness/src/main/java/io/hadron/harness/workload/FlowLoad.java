@@ -320,10 +320,11 @@ public final class FlowLoad implements AutoCloseable {
         return String.valueOf(output.header("ce_hadroninstance")).replaceFirst("[^/]+/[^/]+/", "");
     }
 
-    /** Reads a whole stream. */
+    /** Reads a whole stream, with its calls and answers. */
     public static void read(HadronClient client, String stream, Consumer<Message> each) {
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
-        try (Reader reader = client.reader(stream).from(StartAt.first()).open()) {
+        try (Reader reader =
+                client.reader(stream).from(StartAt.first()).withAddressed(true).open()) {
             while (!reader.caughtUp()) {
                 Message message = reader.poll(Duration.ofMillis(PACE_MS));
                 if (message != null) {

@@ -69,7 +69,7 @@ final class Workflows implements Load {
     }
 
     private static String with(String documents, String field) {
-        return documents.replaceFirst("( +)unique: key", "$0\n$1" + field);
+        return documents.replaceFirst("( +)input: orders", "$0\n$1" + field);
     }
 
     @Override
