@@ -141,7 +141,8 @@ public final class WorkflowModel {
                     EventRoutingEntry _,
                     CallEntry _,
                     PipelineEntry.OfRows _,
-                    PipelineEntry.OfHandlers _ ->
+                    PipelineEntry.OfHandlers _,
+                    PipelineEntry.OfDefaults _ ->
                     throw new IllegalStateException(
                             "the model has the rules of level 12: " + entry);
         }
