@@ -124,11 +124,13 @@ record ChangeAnswers(
             MetadataCommand.ApplyChangeSet pinned, ChangeSet given, List<DesiredObject> written)
             throws RequestFailure, InterruptedException {
         return new MetadataCommand.ApplyChangeSet(
-                ChangeSet.apply(
+                new ChangeSet(
                         given.requestId(),
                         defaults.fill(fresh.fresh(), written),
+                        given.deletes(),
                         pinned.changes().options()),
-                ChangeSet.apply(given.requestId(), written, given.options()).fingerprint(),
+                new ChangeSet(given.requestId(), written, given.deletes(), given.options())
+                        .fingerprint(),
                 pinned.timeMs());
     }
 
