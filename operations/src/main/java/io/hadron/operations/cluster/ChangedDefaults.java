@@ -175,7 +175,7 @@ final class ChangedDefaults {
     }
 
     private static boolean leavesUnknownOpen(StageSpec stage) {
-        return stage.await() == null && stage.onUnknown() == OnUnknown.DEFAULT;
+        return stage.hasWorker() && stage.onUnknown() == OnUnknown.DEFAULT;
     }
 
     private void checkInput(ObjectRef reader, ObjectName input) {
