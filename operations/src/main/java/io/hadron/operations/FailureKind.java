@@ -24,6 +24,7 @@ public enum FailureKind {
                     "STALE_REVISION",
                     "REVISION_REUSED",
                     "OTHER_BRANCH",
+                    "NOT_IN_FILES",
                     "STATE_CHANGED",
                     "REQUEST_ID_REUSED",
                     "IN_USE",

@@ -26,7 +26,7 @@ public final class ApplyCommand extends CliCommand {
         return ChangePrinter.print(
                 session,
                 dryRun
-                        ? ChangeOperations.plan(session, set)
-                        : ChangeOperations.apply(session, set));
+                        ? ChangeOperations.plan(session, set, changes.leftovers())
+                        : ChangeOperations.apply(session, set, changes.leftovers()));
     }
 }

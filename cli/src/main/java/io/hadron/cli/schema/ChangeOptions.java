@@ -2,7 +2,9 @@ package io.hadron.cli.schema;
 
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.Leftovers;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.schema.ChangeOperations;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,18 @@ final class ChangeOptions {
 
     @Option(names = "--take-over", description = "Change objects that another branch manages.")
     private boolean takeOver;
+
+    @Option(names = "--prune", description = "Delete the branch's objects that the files lack.")
+    private boolean prune;
+
+    @Option(
+            names = "--keep",
+            description = "Leave the branch's objects that the files lack as they are, this time.")
+    private boolean keep;
+
+    Leftovers leftovers() {
+        return ChangeOperations.leftovers(branch, prune, keep);
+    }
 
     ChangeSet read(Session session) throws IOException {
         List<String> all = Stream.concat(files.stream(), more.stream()).toList();

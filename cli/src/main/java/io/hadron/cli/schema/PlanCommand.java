@@ -20,6 +20,8 @@ public final class PlanCommand extends CliCommand {
     protected int run(Session session) throws Exception {
         // A missing node is reported before any input is read.
         HadronClient _ = session.client();
-        return ChangePrinter.print(session, ChangeOperations.plan(session, changes.read(session)));
+        return ChangePrinter.print(
+                session,
+                ChangeOperations.plan(session, changes.read(session), changes.leftovers()));
     }
 }

@@ -34,6 +34,16 @@ public interface Admin {
      */
     ChangeResult apply(ChangeSet changes);
 
+    /** As {@link #plan(ChangeSet)}, for a branch that may have objects which the files lack. */
+    default ChangeResult plan(ChangeSet changes, Leftovers leftovers) {
+        throw new UnsupportedOperationException("this client cannot prune or keep");
+    }
+
+    /** As {@link #apply(ChangeSet)}, for a branch that may have objects which the files lack. */
+    default ChangeResult apply(ChangeSet changes, Leftovers leftovers) {
+        throw new UnsupportedOperationException("this client cannot prune or keep");
+    }
+
     /** Returns the API for access tokens, users and sessions. */
     default AccessAdmin access() {
         throw new UnsupportedOperationException("this client has no tokens and users");

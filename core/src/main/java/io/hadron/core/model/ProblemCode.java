@@ -46,7 +46,8 @@ public enum ProblemCode {
             "No forced recovery: a majority is left, or the chosen node has no copy."),
     UNKNOWN_ROLE("The role exists neither in the cluster nor in the change set."),
     ALREADY_EXISTS("A user, token or job of this name exists already."),
-    WEAKER_SECURITY("The cluster admits only nodes in the security mode required.");
+    WEAKER_SECURITY("The cluster admits only nodes in the security mode required."),
+    NOT_IN_FILES("The branch has objects that the files lack. Prune or keep them.");
 
     private final String meaning;
 

@@ -40,6 +40,7 @@ import io.hadron.proto.wire.TxQuestion;
 import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
+import io.hadron.server.api.schema.LeftoverCheck;
 import io.hadron.server.api.schema.SchemaRequestParser;
 import io.hadron.server.audit.Orders;
 
@@ -57,15 +58,22 @@ public final class AdminOperations {
                     .reading(SchemaRequestParser::documents)
                     .needs(SchemaRequestParser.Documents::needs)
                     .unaudited()
-                    .blocking((node, call) -> call.shown().of(node.changes.plan(call.request())));
+                    .blocking((node, call) -> {
+                        ChangeResponse plan = node.changes.plan(call.request());
+                        LeftoverCheck check = new LeftoverCheck(node.changes.fresh(), call.guard());
+                        return call.shown().of(check.addTo(plan, call.request()));
+                    });
 
     public static final Unary<ChangeRequest, ChangeResponse> APPLY =
             TABLE.row("APPLY", ChangeRequest.parser())
                     .reading(SchemaRequestParser::documents)
                     .needs(SchemaRequestParser.Documents::needs)
-                    .revoking((node, call) ->
-                            node.accessChanges.inForce(
-                                    call.admissions(), node.changes.apply(call)));
+                    .revoking((node, call) -> {
+                        new LeftoverCheck(node.changes.fresh(), call.guard())
+                                .require(call.request());
+                        return node.accessChanges.inForce(
+                                call.admissions(), node.changes.apply(call));
+                    });
 
     public static final Unary<ChangeRequest, ChangeResponse> LINT =
             TABLE.row("LINT", ChangeRequest.parser())

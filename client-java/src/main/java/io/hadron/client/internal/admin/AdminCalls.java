@@ -13,6 +13,7 @@ import io.hadron.client.admin.DelayedMessage;
 import io.hadron.client.admin.Explanation;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.KafkaGroupAdmin;
+import io.hadron.client.admin.Leftovers;
 import io.hadron.client.admin.LevelChange;
 import io.hadron.client.admin.NodeGroup;
 import io.hadron.client.admin.NodeMode;
@@ -73,12 +74,22 @@ public final class AdminCalls implements Admin {
 
     @Override
     public ChangeResult plan(ChangeSet changes) {
-        return schema.change(Method.PLAN, changes);
+        return plan(changes, Leftovers.REFUSE);
+    }
+
+    @Override
+    public ChangeResult plan(ChangeSet changes, Leftovers leftovers) {
+        return schema.change(Method.PLAN, changes, leftovers);
     }
 
     @Override
     public ChangeResult apply(ChangeSet changes) {
-        ChangeResult result = schema.apply(changes);
+        return apply(changes, Leftovers.REFUSE);
+    }
+
+    @Override
+    public ChangeResult apply(ChangeSet changes, Leftovers leftovers) {
+        ChangeResult result = schema.apply(changes, leftovers);
         new PipelineCalls(lane).awaitLeaders(result.changes());
         return result;
     }
@@ -100,7 +111,7 @@ public final class AdminCalls implements Admin {
 
     @Override
     public ChangeResult lint(ChangeSet changes) {
-        return schema.change(Method.LINT, changes);
+        return schema.change(Method.LINT, changes, Leftovers.REFUSE);
     }
 
     @Override

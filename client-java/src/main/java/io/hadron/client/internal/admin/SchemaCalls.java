@@ -1,13 +1,16 @@
 package io.hadron.client.internal.admin;
 
+import io.hadron.client.Fault;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.Change;
 import io.hadron.client.admin.ChangeResult;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.Leftovers;
 import io.hadron.client.admin.ObjectDescription;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.cluster.Lane;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.ChangeRequest;
 import io.hadron.proto.wire.ChangeResponse;
@@ -42,13 +45,32 @@ final class SchemaCalls {
         this.calls = new BlockingCalls(lane);
     }
 
-    ChangeResult change(Method method, ChangeSet changes) {
-        ChangeRequest request = FromWire.request(changes);
-        return FromWire.result(calls.call(method, request, ChangeResponse.parser()));
+    ChangeResult change(Method method, ChangeSet changes, Leftovers leftovers) {
+        if (leftovers != Leftovers.REFUSE && changes.branch().isEmpty()) {
+            throw new IllegalArgumentException(leftovers + " needs a change set with a branch");
+        }
+        ChangeRequest request =
+                FromWire.request(changes).toBuilder().setKeep(leftovers == Leftovers.KEEP).build();
+        return FromWire.result(
+                calls.call(
+                        method,
+                        leftovers == Leftovers.PRUNE ? pruning(request) : request,
+                        ChangeResponse.parser()));
     }
 
-    ChangeResult apply(ChangeSet changes) {
-        ChangeResult result = change(Method.APPLY, changes);
+    /** Names each deletion, so that it is authorized and audited, and the same in a repetition. */
+    private ChangeRequest pruning(ChangeRequest request) {
+        ChangeResponse plan = calls.call(Method.PLAN, request, ChangeResponse.parser());
+        if (!plan.hasLeftovers()) {
+            throw HadronException.of(
+                    Fault.of(ErrorCode.NOT_AVAILABLE_YET, "pruning needs feature level 20")
+                            .withAdvice("Upgrade all nodes, then run: hadron cluster upgrade"));
+        }
+        return request.toBuilder().addAllDeletes(plan.getLeftovers().getObjectsList()).build();
+    }
+
+    ChangeResult apply(ChangeSet changes, Leftovers leftovers) {
+        ChangeResult result = change(Method.APPLY, changes, leftovers);
         for (Change change : result.changes()) {
             change.warnings().forEach(text -> APPLY_LOG.warn("{}: {}", change.object(), text));
         }

@@ -4,6 +4,7 @@ import static io.hadron.gateway.admin.ObjectRoutes.DRY_RUN;
 import static io.hadron.gateway.admin.ObjectRoutes.TAKE_OVER;
 
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.Leftovers;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.SourceFile;
 import io.hadron.core.model.Names;
@@ -43,6 +44,10 @@ final class DocumentRoutes {
     private static final Param<String> ALLOW_DATA_LOSS =
             Param.text("allowDataLoss", "An object that may lose data, such as Stream/shop/orders.")
                     .repeated();
+    private static final Param<Boolean> PRUNE =
+            Param.flag("prune", "Delete the branch's objects that the documents lack.");
+    private static final Param<Boolean> KEEP =
+            Param.flag("keep", "Leave the branch's objects that the documents lack, this time.");
 
     private DocumentRoutes() {}
 
@@ -52,9 +57,11 @@ final class DocumentRoutes {
                         .answers(LintResult.class, DocumentRoutes::lint),
                 taking("plan", "Show the changes that apply would make, and its problems.")
                         .params(BRANCH, REVISION, ALLOW_DATA_LOSS, TAKE_OVER)
+                        .params(PRUNE, KEEP)
                         .answers(ChangeReport.class, DocumentRoutes::plan),
                 taking("apply", "Create or change objects, all or none.")
                         .params(BRANCH, REVISION, ALLOW_DATA_LOSS, TAKE_OVER, DRY_RUN)
+                        .params(PRUNE, KEEP)
                         .answers(ChangeReport.class, DocumentRoutes::apply));
     }
 
@@ -83,13 +90,20 @@ final class DocumentRoutes {
     }
 
     private static HttpAnswer<ChangeReport> plan(Request request) {
-        return HttpAnswer.json(ChangeOperations.plan(request, changes(request)).json());
+        return HttpAnswer.json(
+                ChangeOperations.plan(request, changes(request), leftovers(request)).json());
     }
 
     private static HttpAnswer<ChangeReport> apply(Request request) {
         return request.get(DRY_RUN)
                 ? plan(request)
-                : HttpAnswer.report(ChangeOperations.apply(request, changes(request)));
+                : HttpAnswer.report(
+                        ChangeOperations.apply(request, changes(request), leftovers(request)));
+    }
+
+    private static Leftovers leftovers(Request request) {
+        return ChangeOperations.leftovers(
+                request.get(BRANCH), request.get(PRUNE), request.get(KEEP));
     }
 
     private static ChangeSet changes(Request request) {

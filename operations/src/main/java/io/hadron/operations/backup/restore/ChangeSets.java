@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Problem;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.Leftovers;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.operations.FailureKind;
@@ -117,6 +118,8 @@ final class ChangeSets {
     }
 
     void apply(Admin admin, Draft.Branch branch) {
-        sets.forEach(set -> admin.apply(set.withBranch(branch.name(), branch.revision())));
+        // Each set has only a part of the branch's objects.
+        Leftovers others = branch.equals(Draft.Branch.NONE) ? Leftovers.REFUSE : Leftovers.KEEP;
+        sets.forEach(set -> admin.apply(set.withBranch(branch.name(), branch.revision()), others));
     }
 }

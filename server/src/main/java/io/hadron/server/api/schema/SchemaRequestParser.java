@@ -32,6 +32,7 @@ public final class SchemaRequestParser {
             List<Needs> needs = new ArrayList<>();
             parsed.documents().forEach(document -> needs.add(new Needs.OfDocument(document)));
             parsed.broken().forEach(ref -> needs.add(Needs.change(ref)));
+            deletes(request).forEach(ref -> needs.add(Needs.deletion(ref)));
             if (request.getTakeOver() || !request.getBranch().isEmpty()) {
                 // Both give even an unchanged object a new owner.
                 parsed.documents().forEach(document -> needs.add(Needs.change(document.ref())));
@@ -44,13 +45,7 @@ public final class SchemaRequestParser {
     }
 
     public static ChangeSet deletion(DeleteRequest request) throws RequestFailure {
-        List<ObjectRef> refs = new ArrayList<>();
-        for (io.hadron.proto.wire.ObjectRef object : request.getObjectsList()) {
-            refs.add(ref(object));
-            if (!refs.getLast().kind().isClusterWide() && refs.getLast().kind() != Kind.GROUP) {
-                requireOwn(refs.getLast().namespaceName());
-            }
-        }
+        List<ObjectRef> refs = deletable(request.getObjectsList());
         ChangeSet.Options options =
                 request.getAllowDataLoss()
                         ? ChangeSet.Options.NONE.allowing(refs)
@@ -61,7 +56,29 @@ public final class SchemaRequestParser {
                 request.getTakeOver() ? options.takingOver() : options);
     }
 
+    private static List<ObjectRef> deletable(List<io.hadron.proto.wire.ObjectRef> objects)
+            throws RequestFailure {
+        List<ObjectRef> refs = new ArrayList<>();
+        for (io.hadron.proto.wire.ObjectRef object : objects) {
+            refs.add(ref(object));
+            if (!refs.getLast().kind().isClusterWide() && refs.getLast().kind() != Kind.GROUP) {
+                requireOwn(refs.getLast().namespaceName());
+            }
+        }
+        return refs;
+    }
+
+    /** Returns the objects that a request from {@link #documents} prunes. */
+    static List<ObjectRef> deletes(ChangeRequest request) {
+        try {
+            return deletable(request.getDeletesList());
+        } catch (RequestFailure e) {
+            throw new IllegalArgumentException("the request was not checked", e);
+        }
+    }
+
     public static Documents documents(ChangeRequest request) throws RequestFailure {
+        var _ = deletable(request.getDeletesList());
         List<SourceFile> files =
                 request.getFilesList().stream()
                         .map(file -> new SourceFile(file.getName(), file.getText()))
@@ -78,9 +95,10 @@ public final class SchemaRequestParser {
                     request.getBranch().isEmpty()
                             ? null
                             : new Managed(request.getBranch(), request.getRevision());
-            return ChangeSet.apply(
+            return new ChangeSet(
                     requestId(request.getRequestId()),
                     parsed.documents(),
+                    deletes(request),
                     new ChangeSet.Options(managed, request.getTakeOver(), allowed, 0));
         } catch (IllegalArgumentException e) {
             throw new RequestFailure(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));

@@ -176,6 +176,7 @@ public final class SchemaWireCodec {
                     ENDLESS_PIPELINE,
                     PARTITIONS_ONLY_GROW,
                     TOO_FEW_NODES,
+                    NOT_IN_FILES,
                     FOREIGN_NODE ->
                     ErrorCode.INVALID_DDL;
         };

@@ -63,7 +63,7 @@ final class ClusterFixtures {
         CliRun run =
                 Scene.attempt(
                         user.scene.node,
-                        "apply -f - --branch main --revision 7",
+                        "apply -f - --branch main --revision 7 --keep",
                         user.own("{kind: Stream, metadata: {name: $}}"));
         assertThat(run.code()).as(run.toString()).isZero();
         return () ->
