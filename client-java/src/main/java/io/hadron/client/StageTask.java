@@ -60,6 +60,14 @@ public interface StageTask {
         return false;
     }
 
+    /**
+     * Tells whether the records of an output need keys of their own, because they form a list in a
+     * compacted stream. With the instance's key, they would replace each other.
+     */
+    default boolean needsOwnKeys(String output) {
+        return false;
+    }
+
     /** Returns the number of this attempt, from 1. A postponed attempt keeps its number. */
     int attempt();
 

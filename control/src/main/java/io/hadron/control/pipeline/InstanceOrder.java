@@ -4,6 +4,7 @@ import io.hadron.control.session.Failures;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.pipeline.decide.CallRepetition;
 import io.hadron.core.pipeline.decide.DefiniteTaskResult;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineInput.OrderGiven;
@@ -26,7 +27,6 @@ import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.PipelineOrderResponse;
 import io.hadron.proto.wire.TaskReport;
 import io.hadron.proto.wire.TaskReportKind;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -38,6 +38,7 @@ record InstanceOrder(
         PipelineWriter writer,
         PipelineView view,
         PipelineOrderRequest request,
+        List<ReportedOutput> outputs,
         String who,
         PipelineOrderResponse.Builder response) {
     private static final int ORDERS_PER_REQUEST = 2_000;
@@ -128,13 +129,7 @@ record InstanceOrder(
             return new DefiniteTaskResult.Done(
                     0, List.of(), List.of()); // the machine names the obstacle
         }
-        return new OutputChecks(writer, parked, result)
-                .result(
-                        request.getRecordsList().stream()
-                                .map(bytes ->
-                                        new ReportedOutput(
-                                                ByteBuffer.wrap(bytes.toByteArray()), null))
-                                .toList());
+        return new OutputChecks(writer, parked, result).result(outputs);
     }
 
     private @Nullable Failure refusal(@Nullable PipelineOutcome outcome) {
@@ -205,7 +200,13 @@ record InstanceOrder(
     }
 
     private PipelineOutcome step(Order order, long offset) {
-        return step(new OrderGiven(order, id(), offset, request.getStage(), who));
+        OrderGiven given = new OrderGiven(order, id(), offset, request.getStage(), who);
+        PipelineOutcome unfit =
+                isSafe()
+                        ? CallRepetition.ofOlderAnswers(
+                                view.pipeline, given, name -> writer.metadata().pipeline(name))
+                        : null;
+        return unfit != null ? unfit : step(given);
     }
 
     private PipelineOutcome step(PipelineInput input) {

@@ -67,12 +67,14 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
         List<StageSpec.Output> declared = held.spec().outputs();
         List<Piece> pieces = new ArrayList<>(outputs.size());
         List<ByteBuffer> bytes = new ArrayList<>(outputs.size());
+        KeyInheritance keys = new KeyInheritance(writer, held);
         for (int position = 0; position < declared.size(); position++) {
             for (int i = 0; i < outputs.size(); i++) {
                 if (report.getOutputs(i).getName().equals(declared.get(position).name())) {
+                    ReportedOutput output = keys.apply(declared.get(position), outputs.get(i));
                     TargetPartition target =
-                            target(declared.get(position), report.getOutputs(i), outputs.get(i));
-                    bytes.add(outputs.get(i).bytes());
+                            target(declared.get(position), report.getOutputs(i), output);
+                    bytes.add(output.bytes());
                     pieces.add(new Piece(position, target, bytes.getLast().remaining()));
                 }
             }
@@ -195,7 +197,8 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
         refuse(what, CompactedWrites.refusal(output.bytes(), stream.name(), stream.spec()));
         checkSize(what, output, stream.spec().maxRecordSize().bytes(), stream.name().toString());
         String untimely =
-                OutputTimes.problemOf(output.bytes(), stream, writer.services.clock().wallMs());
+                OutputTimes.problemOf(
+                        output.bytes(), stream, writer.metadata(), writer.services.clock().wallMs());
         if (untimely != null) {
             throw new Refused(ErrorCode.INVALID_TIMESTAMP, what + ": " + untimely);
         }

@@ -5,12 +5,14 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.StartSearches;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.view.InstanceFinder;
 import io.hadron.core.pipeline.view.InstanceView;
@@ -26,6 +28,7 @@ import io.hadron.proto.wire.PipelineOrder;
 import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.PipelineOrderResponse;
 import io.hadron.proto.wire.TaskOutput;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -263,6 +266,34 @@ public final class PipelineOperations {
      */
     public void order(
             PipelineOrderRequest request, String who, Reply<PipelineOrderResponse> reply) {
+        List<ReportedOutput> outputs =
+                request.getRecordsList().stream()
+                        .map(each -> new ReportedOutput(ByteBuffer.wrap(each.toByteArray()), null))
+                        .toList();
+        if (outputs.isEmpty() || writer.metadata().featureLevel() < FeatureLevel.SAFE_DEFAULTS) {
+            give(request, outputs, who, reply);
+            return;
+        }
+        int item = request.hasIndex() ? request.getIndex() : PipelineEntry.Ref.NO_ITEM;
+        serve(
+                request.getAt(),
+                reply,
+                (id, _) -> {
+                    InstanceKeyReader keys = new InstanceKeyReader(writer, outputs);
+                    keys.add(
+                            writer.view.parked(id, request.getOffset(), request.getStage(), item),
+                            outputs.size());
+                    keys.read(
+                            all -> writer.shard.execute(() -> give(request, all, who, reply)),
+                            () -> reply.fail(PipelineTerm.lost(writer)));
+                });
+    }
+
+    private void give(
+            PipelineOrderRequest request,
+            List<ReportedOutput> outputs,
+            String who,
+            Reply<PipelineOrderResponse> reply) {
         serve(
                 request.getAt(),
                 reply,
@@ -282,7 +313,7 @@ public final class PipelineOperations {
                     }
                     PipelineOrderResponse.Builder response = PipelineOrderResponse.newBuilder();
                     Failure refusal =
-                            new InstanceOrder(writer, view, request, who, response).give();
+                            new InstanceOrder(writer, view, request, outputs, who, response).give();
                     afterCommit(
                             reply,
                             () -> {

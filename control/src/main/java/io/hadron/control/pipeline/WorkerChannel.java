@@ -13,11 +13,13 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.StageOpened;
 import io.hadron.proto.wire.TaskPush;
+import io.hadron.proto.wire.TaskReportRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +77,28 @@ public final class WorkerChannel {
     void close() {
         closed = true;
         outgoing.clear();
+    }
+
+    /**
+     * Reads the keys that large outputs inherit. Their report cannot wait for that, because it must
+     * be logged within its lease.
+     *
+     * @param then runs once, also if the term ends first
+     */
+    public void readKeys(
+            TaskReportRequest request,
+            List<ReportedOutput> outputs,
+            Consumer<List<ReportedOutput>> then) {
+        Runnable without = () -> then.accept(outputs);
+        Runnable read =
+                () -> {
+                    InstanceKeyReader keys = new InstanceKeyReader(writer, outputs);
+                    keys.addAll(worker, request);
+                    keys.read(all -> writer.shard.execute(() -> then.accept(all)), without);
+                };
+        if (closed || !writer.change(read)) {
+            without.run();
+        }
     }
 
     /**

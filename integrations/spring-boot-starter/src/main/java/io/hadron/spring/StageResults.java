@@ -2,7 +2,6 @@ package io.hadron.spring;
 
 import io.hadron.client.Codec;
 import io.hadron.client.Event;
-import io.hadron.client.Message;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import java.lang.reflect.Method;
@@ -39,7 +38,7 @@ final class StageResults {
     }
 
     private interface Writer {
-        Event write(Object value, Message root);
+        Event write(Object value, byte @Nullable [] key);
     }
 
     private final BeanMethod method;
@@ -126,18 +125,16 @@ final class StageResults {
                         "cannot change the type of an Event",
                         "Remove the type from @StageOutput, and use Event.ofType.");
             }
-            return (value, root) -> (Event) value;
+            return (value, key) -> (Event) value;
         }
         @SuppressWarnings("unchecked") // the method's signature promises values of this type
         Codec<Object> codec = (Codec<Object>) Values.codec(type, json);
         if (eventType.isEmpty()) {
-            return (value, root) -> Event.record(root.key(), codec.encode(value));
+            return (value, key) -> Event.record(key, codec.encode(value));
         }
         String contentType = contentType(type);
-        return (value, root) ->
-                Event.ofType(eventType, codec.encode(value))
-                        .contentType(contentType)
-                        .key(root.key());
+        return (value, key) ->
+                Event.ofType(eventType, codec.encode(value)).contentType(contentType).key(key);
     }
 
     private static String contentType(Type type) {
@@ -207,12 +204,14 @@ final class StageResults {
     private StageOutcome.Done with(
             StageOutcome.Done done, Part part, StageTask task, Object value) {
         String name = part.nameIn(task);
+        // Nodes below feature level 20 do not add the key.
+        byte[] key = task.needsOwnKeys(name) ? null : task.root().key();
         if (!part.shape.list()) {
-            return done.output(name, part.writer.write(value, task.root()));
+            return done.output(name, part.writer.write(value, key));
         }
         List<Event> events = new ArrayList<>();
         for (Object each : (List<?>) value) {
-            events.add(part.writer.write(present(each, "a record of " + name), task.root()));
+            events.add(part.writer.write(present(each, "a record of " + name), key));
         }
         return done.outputs(name, events);
     }

@@ -139,12 +139,21 @@ final class PipelineRequests {
             }
         }
 
-        void reportLarge(int bytes, Runnable report, Runnable done) {
-            if (channel == null) {
-                report.run();
+        void reportLarge(
+                TaskReportRequest request,
+                List<ReportedOutput> outputs,
+                Reply<TaskReportResponse> reply,
+                int bytes,
+                Runnable done) {
+            WorkerChannel open = channel;
+            if (open == null) {
+                report(request, outputs, reply);
                 done.run();
             } else {
-                channel.reportLarge(bytes, report, done);
+                open.readKeys(
+                        request,
+                        outputs,
+                        all -> open.reportLarge(bytes, () -> report(request, all, reply), done));
             }
         }
 
@@ -186,13 +195,13 @@ final class PipelineRequests {
             outputs.add(new ReportedOutput(bytes, checks.flawOfOutput(bytes)));
         }
         Reply<TaskReportResponse> reply = call.reply();
-        Runnable report = () -> member.report(header, outputs, reply);
         if (large) {
+            Runnable done = call.input()::release;
             member.shard()
-                    .execute(() ->
-                            member.reportLarge(payload.size(), report, call.input()::release));
+                    .execute(
+                            () -> member.reportLarge(header, outputs, reply, payload.size(), done));
         } else {
-            member.shard().executeHere(report);
+            member.shard().executeHere(() -> member.report(header, outputs, reply));
             call.input().release();
         }
     }

@@ -59,6 +59,12 @@ abstract class DescribedTask implements StageTask {
         return shape.getDropsOutputs();
     }
 
+    @Override
+    public boolean needsOwnKeys(String output) {
+        OutputTarget target = OutputRecords.target(shape, shape.getOutputsList().indexOf(output));
+        return target.getCompacted() && (target.getMany() || hasItem());
+    }
+
     boolean isSuspect() {
         return head.getSuspect();
     }

@@ -198,4 +198,9 @@ final class TimedTask implements StageTask {
     public boolean dropsNewerOutputs() {
         return task.dropsNewerOutputs();
     }
+
+    @Override
+    public boolean needsOwnKeys(String output) {
+        return task.needsOwnKeys(output);
+    }
 }

@@ -1,0 +1,141 @@
+package io.hadron.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hadron.client.Event;
+import io.hadron.client.Message;
+import io.hadron.client.StageOutcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An output without a key gets that of its instance. */
+class OutputKeysTest extends LocalTest {
+    private static final String TABLE =
+            "{kind: Stream, metadata: {name: table}, spec: {retention: {compact: true}}}";
+    private static final List<Event> TWO = List.of(text("1"), text("2"));
+
+    private static Event text(String value) {
+        return Event.record(null, value);
+    }
+
+    private List<String> keys(String stream) {
+        return hadron.outputs(stream).stream().map(each -> String.valueOf(each.keyText())).toList();
+    }
+
+    @Test
+    void theStreamAndTheNextStageGetTheKeyUnlessTheHandlerChoosesOne() {
+        pipeline(
+                "stages: [{name: a, outputs: [{name: o, stream: out}, {name: own, stream: letters}]}, {name: b, dependencies: [a.o]}]");
+        List<String> seen = new CopyOnWriteArrayList<>();
+        work("a", _ -> output("v").output("own", Event.record("mine", "v")));
+        work(
+                "b",
+                task -> {
+                    seen.add(task.input("a.o").keyText());
+                    return StageOutcome.done();
+                });
+
+        assertThat(state(publish("order-1", "v"))).isEqualTo("DONE");
+
+        assertThat(keys("out")).containsExactly("order-1");
+        assertThat(keys("letters")).containsExactly("mine");
+        assertThat(seen).containsExactly("order-1");
+    }
+
+    @Test
+    void anOutputEndsTheWaitOfItsOrder() {
+        pipeline(
+                "triggers: [go], stages: [{name: a, outputs: [{name: o, stream: in}]}, {name: w, after: [a], await: {types: [paid], timeout: 1d}}]");
+        work("a", _ -> StageOutcome.done().output("o", Event.ofType("paid", "{}")));
+
+        String id = "0/" + hadron.publish("in", Event.ofType("go", "{}").key("k")).offset();
+
+        assertThat(state(id)).isEqualTo("DONE");
+    }
+
+    @Test
+    void aResolutionGetsTheKeyLongAfterTheEvent() {
+        pipeline("stages: [{name: a, outputs: [{name: o, stream: out}]}]");
+        work("a", _ -> StageOutcome.reject("look it up"));
+        String id = publish("k", "v");
+        hadron.advance(Duration.ofDays(1));
+
+        admin.resolve("p", id, "a", output("found"));
+
+        assertThat(keys("out")).containsExactly("k");
+    }
+
+    /** A large event is in no cache, so the report waits for the disk. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1_200_000})
+    void theKeyOfALargeEventIsInherited(int outputBytes) {
+        hadron.applyYaml(
+                """
+                {kind: Stream, metadata: {name: in}, spec: {maxRecordSize: 2MiB}}
+                ---
+                {kind: Stream, metadata: {name: letters}, spec: {maxRecordSize: 2MiB}}
+                """);
+        pipeline("stages: [{name: a, outputs: [{name: o, stream: letters}]}]");
+        work("a", _ -> output("x".repeat(outputBytes)));
+
+        assertThat(state(publish("k", "x".repeat(1_200_000)))).isEqualTo("DONE");
+
+        assertThat(keys("letters")).containsExactly("k");
+    }
+
+    @Test
+    void aCompactedStreamTakesOneOutputUnderTheKey() {
+        hadron.applyYaml(TABLE);
+        pipeline("stages: [{name: a, outputs: [{name: o, stream: table}]}]");
+        work("a", _ -> output("v"));
+
+        publish("k", "v");
+
+        assertThat(keys("table")).containsExactly("k");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"many", "each"})
+    void aListWithoutKeysIntoACompactedStreamIsParked(String kind) {
+        hadron.applyYaml(TABLE);
+        boolean many = kind.equals("many");
+        pipeline(
+                "stages: [{name: a, outputs: [{name: all, many: true}]}, {name: b, %s, outputs: [{name: o, stream: table, many: %s}]}]"
+                        .formatted(many ? "after: [a]" : "each: a.all", many));
+        List<Boolean> told = new CopyOnWriteArrayList<>();
+        work("a", _ -> StageOutcome.done().outputs("all", TWO));
+        work(
+                "b",
+                task -> {
+                    told.add(task.needsOwnKeys("o"));
+                    return many ? StageOutcome.done().outputs("o", TWO) : output("v");
+                });
+
+        String id = publish("k", "v");
+
+        assertThat(state(id)).isEqualTo("PARKED");
+        assertThat(admin.instance("p", id).timeline().toString()).contains("a key of its own");
+        assertThat(hadron.outputs("table")).isEmpty();
+        assertThat(told).containsOnly(true);
+    }
+
+    @Test
+    void aListIsNotLostInAPipelineWithUnique() {
+        hadron.applyYaml(
+                "{kind: Pipeline, metadata: {name: next}, spec: {input: letters, triggers: [item], unique: key, stages: [{name: x}]}}");
+        pipeline("stages: [{name: a, outputs: [{name: o, stream: letters, many: true}]}]");
+        Event item = Event.ofType("item", "{}");
+        work("a", _ -> StageOutcome.done().outputs("o", List.of(item, item, text("other"))));
+
+        publish("k", "v");
+
+        assertThat(hadron.outputs("letters"))
+                .map(Message::keyText)
+                .containsExactly(null, null, "k");
+        assertThat(admin.describe("next").instances().started()).isEqualTo(2);
+    }
+}
