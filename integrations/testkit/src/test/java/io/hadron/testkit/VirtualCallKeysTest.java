@@ -20,7 +20,7 @@ class VirtualCallKeysTest extends LocalTest {
     private static final String SHOP =
             "{name: book}, {name: charge, after: [book], retry: {maxAttempts: 1}, outputs: [{name: o}]}, {name: ship, after: [charge]}, ";
     private static final String REFUND =
-            "{name: undo, onFailure: [ship], dependencies: [charge.o]}";
+            "{name: undo, onFailure: [ship], dependencies: [charge.o], undoes: [charge]}";
 
     private final List<StageTask> tasks = new CopyOnWriteArrayList<>();
 
@@ -91,11 +91,10 @@ class VirtualCallKeysTest extends LocalTest {
             delimiter = '|',
             textBlock =
                     """
-                    ''                                     | 1 | 1
-                    dependencies: [charge.o], undoes: []   | 1 | 1
-                    dependencies: [charge.o]               | 3 | 2
-                    after: [charge]                        | 3 | 2
-                    undoes: [charge]                       | 3 | 2
+                    undoes: []                                   | 1 | 1
+                    dependencies: [charge.o], undoes: []         | 1 | 1
+                    dependencies: [charge.o], undoes: [charge]   | 3 | 2
+                    undoes: [charge]                             | 3 | 2
                     """)
     void onlyUndoneWorkGetsNewKeys(String fields, int charges, int undoings) {
         shopThatShipsTheThirdTime("{name: undo, onFailure: [ship], " + fields + "}");
@@ -171,7 +170,7 @@ class VirtualCallKeysTest extends LocalTest {
 
     @Test
     void aRedriveParksACallThatHasNoSafeKeys() {
-        apply("c", "stages: [" + SHOP + "{name: undo, onFailure: [charge], uses: [charge.o]}]");
+        apply("c", "stages: [" + SHOP + "{name: undo, onFailure: [charge], uses: [charge.o], undoes: [charge]}]");
         answer("c", "book", StageOutcome.done());
         answer("c", "charge", StageOutcome.retryLater("no answer"));
         answer("c", "undo", StageOutcome.done());
@@ -187,7 +186,7 @@ class VirtualCallKeysTest extends LocalTest {
 
     @Test
     void aCallIsNotRepeatedAfterARerunOfItsChild() {
-        shopThatShipsTheThirdTime("{name: undo, onFailure: [ship]}");
+        shopThatShipsTheThirdTime("{name: undo, onFailure: [ship], undoes: []}");
         String id = call("c");
         hadron.settle();
         admin.rerun(

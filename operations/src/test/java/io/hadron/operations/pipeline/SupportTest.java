@@ -299,19 +299,19 @@ class SupportTest {
     }
 
     @Test
-    void aRedriveWithNewKeysMustBeAskedFor() {
+    void aRedriveAsANewInstanceMustBeAskedForAndKeepsTheKeys() {
         apply("deadLetter: dead, history: 0, unique: key, stages: [{name: ship}]");
         work("ship", _ -> keys.size() == 1 ? StageOutcome.reject("closed") : StageOutcome.done());
         publish(Event.ofType("made", "{}").key("k"));
         assertThat(redrive(null).keptLetters().get(0).reason())
-                .contains("new idempotency keys", "--to default/in");
+                .contains("runs all stages again", "--to default/in");
         call.client().advance(Duration.ofHours(1)); // a kept letter is set aside for a while
         assertThat(redrive("default/in").redriven()).isOne();
         call.client().settle();
-        assertThat(keys).hasSize(2).doesNotHaveDuplicates();
+        assertThat(keys).containsExactly(keys.get(0), keys.get(0));
         assertThat(call.said())
                 .anyMatch(line ->
-                        line.startsWith("warning") && line.contains("new idempotency keys"));
+                        line.startsWith("warning") && line.contains("runs all stages again"));
     }
 
     @Test

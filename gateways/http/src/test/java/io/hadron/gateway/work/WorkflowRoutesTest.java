@@ -115,14 +115,17 @@ class WorkflowRoutesTest {
                 .contains("Group/" + shop.name("billing"))
                 .doesNotContain("Pipeline/" + shop.name("fulfil"));
 
-        assertThat(notes("/cancel?compensate=true")).contains("to compensate with refund");
+        assertThat(notes("/cancel?compensate=false")).contains("to compensate with refund");
         assertThat(task("refund").at("/cause/cancelled").asBoolean()).isTrue();
+
+        shop.http().post(pipeline + "/cancel?abandon=true&instance=" + id).ok();
+        assertThat(instance().get("state").asText()).isEqualTo("CANCELLED");
     }
 
     @Test
     void aCancellationTellsThatItWaitsOrCompensatesNothing() {
         start();
-        assertThat(notes("/cancel?compensate=true")).contains("running attempt of charge");
+        assertThat(notes("/cancel?abandon=false")).contains("running attempt of charge");
         assertThat(instance().get("cancelling").asBoolean()).isTrue();
 
         settle(start(), "'reject':'no card'");
