@@ -37,7 +37,7 @@ public sealed interface Outcome {
     }
 
     /**
-     * The message goes to the dead-letter stream, if there is one, and is never delivered again.
+     * The message becomes a dead letter, unless the group has {@code deadLetter: none}.
      *
      * @param reason stored with the dead letter; cut after 1,000 characters
      */
@@ -74,7 +74,7 @@ public sealed interface Outcome {
     }
 
     /**
-     * The message goes to the dead-letter stream, if there is one, and is never delivered again.
+     * The message becomes a dead letter, unless the group has {@code deadLetter: none}.
      *
      * @param reason stored with the dead letter; cut after 1,000 characters
      */

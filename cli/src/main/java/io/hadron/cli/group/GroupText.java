@@ -54,7 +54,7 @@ public final class GroupText {
                 + lag(group.figures())
                 + (waitsForMember(group) ? "; no consumer is connected" : "")
                 + "\n  dead letters: "
-                + (deadLetter.isEmpty() ? "none kept" : "to " + deadLetter)
+                + (deadLetter.isEmpty() ? "none so far" : "to " + deadLetter)
                 + stuck(rows)
                 + transactions(group)
                 + heldBack(group)

@@ -111,7 +111,9 @@ public final class GetCommand extends CliCommand {
                     "on "
                             + spec.text(GroupFields.STREAM)
                             + ", ordering "
-                            + spec.text(GroupFields.ORDERING)
+                            + (spec.has(GroupFields.ORDERING)
+                                    ? spec.text(GroupFields.ORDERING)
+                                    : "none")
                             + (spec.has(GroupFields.MIRROR) ? ", follows the source" : "")
                             + (spec.has(GroupFields.DEAD_LETTER)
                                     ? ", dead letters to " + spec.text(GroupFields.DEAD_LETTER)

@@ -13,7 +13,8 @@ import java.util.List;
  * @param stream name of the stream
  * @param id unique id of the group
  * @param paused whether the group is paused in all partitions that answered
- * @param deadLetter name of the dead-letter stream; empty = none
+ * @param deadLetter name of the dead-letter stream; empty = none. A group without {@code
+ *     deadLetter} gets a stream of its own with its first letter
  * @param partitions the partitions that answered, by index
  * @param unanswered the partitions that did not answer; empty = the information is complete
  * @param mirror whether the group takes its progress from the source of a mirror, and so has no

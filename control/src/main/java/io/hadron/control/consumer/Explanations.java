@@ -5,6 +5,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.RecordAudience;
+import io.hadron.core.cluster.planner.LetterStreams;
 import io.hadron.core.consumer.GroupReport;
 import io.hadron.core.consumer.model.BlockedLane;
 import io.hadron.core.consumer.model.GroupStatus;
@@ -200,7 +201,8 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
     }
 
     private static ExplainResponse withCause(ExplainResponse plain, @Nullable Failure cause) {
-        return cause == null || !Failures.isOfTier(cause)
+        return cause == null
+                        || !(Failures.isOfTier(cause) || plain.getReason().equals("DEAD_LETTERING"))
                 ? plain
                 : plain.toBuilder().setText(plain.getText() + "; " + cause.getMessage()).build();
     }
@@ -353,7 +355,11 @@ public record Explanations(ConsumerController controller, GroupInfo group) {
                             "FINISHED",
                             "the group is done with it, usually through an ack. It does not record"
                                     + " whether the message was acked, rejected, dead-lettered,"
-                                    + " cancelled, or not meant for consumers");
+                                    + " cancelled, or not meant for consumers"
+                                    + (LetterStreams.target(partition.metadata(), group) == null
+                                                    || group.name().name().isOwned()
+                                            ? ""
+                                            : "; see hadron dlq show " + group.name()));
         };
     }
 

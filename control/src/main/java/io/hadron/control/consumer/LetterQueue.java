@@ -2,6 +2,7 @@ package io.hadron.control.consumer;
 
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.core.consumer.model.ConsumerEffect.PublishDeadLetter;
+import io.hadron.core.model.TargetPartition;
 import io.hadron.proto.FailureCause;
 import io.hadron.proto.wire.Failure;
 import java.util.ArrayDeque;
@@ -15,6 +16,9 @@ final class LetterQueue {
     private static final Logger LOG = LoggerFactory.getLogger(LetterQueue.class);
     private static final long FIRST_RETRY_MS = 50;
     private static final int MAX_DOUBLINGS = 7;
+
+    /** A group's first own letter fails until its stream is created and open, which is soon. */
+    private static final int QUICK_RETRIES = 3;
 
     /** Spreads the retries of controllers that have lost the same target. */
     private static final int SPREAD_MS = 64;
@@ -72,6 +76,11 @@ final class LetterQueue {
         }
         if (failure.getCause().equals(FailureCause.TIER_WAIT.name())) {
             // The read has paused already, and its download must be taken while it is cached.
+            return FIRST_RETRY_MS;
+        }
+        PublishDeadLetter first = letters.element();
+        if (failures <= QUICK_RETRIES
+                && first.target().equals(TargetPartition.ownLetters(first.group()))) {
             return FIRST_RETRY_MS;
         }
         return (FIRST_RETRY_MS << Math.min(failures - 1, MAX_DOUBLINGS)) + spreadMs;

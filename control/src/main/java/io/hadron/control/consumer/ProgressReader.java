@@ -8,6 +8,7 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.shard.Shard;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.LetterStreams;
 import io.hadron.core.consumer.ConsumerMachine;
 import io.hadron.core.consumer.model.GroupProgress;
 import io.hadron.core.consumer.model.OffsetRanges;
@@ -139,7 +140,11 @@ public final class ProgressReader {
             return false;
         }
         ProgressEntry.Builder entry =
-                entry(group, progress).setPaused(machine.isPaused(group.id()));
+                entry(group, progress)
+                        .setPaused(machine.isPaused(group.id()))
+                        .setHasLetters(
+                                group instanceof SchemaObject.GroupInfo info
+                                        && LetterStreams.of(partition.metadata(), info) != null);
         firstRecord(
                         progress.unfinished().isEmpty()
                                 ? progress.head()

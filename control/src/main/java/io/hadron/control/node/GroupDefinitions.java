@@ -11,17 +11,22 @@ import io.hadron.control.stream.StartSearches;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.LetterStreams;
 import io.hadron.core.consumer.model.ConsumerEffect;
 import io.hadron.core.consumer.model.ConsumerInput;
 import io.hadron.core.consumer.model.GroupSettings;
 import io.hadron.core.consumer.model.SkipCause;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.model.OwnLetters;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StartPosition;
@@ -82,13 +87,23 @@ public final class GroupDefinitions implements GroupDirectory {
                     start ->
                             then.accept(
                                     new ConsumerInput.GroupConfigured(
-                                            group.id(), group.meta().revision(), settings, start));
+                                            group.id(), revision(view, group), settings, start));
             if (known.contains(group.id())) {
                 configure.accept(partition.firstOffset());
             } else {
                 resolveStart(partition, group.id(), startOn(view, partition, group), configure);
             }
         }
+    }
+
+    /**
+     * The machine takes new settings only with a higher revision. The level that gives groups their
+     * own letters therefore counts as one.
+     */
+    private static long revision(MetadataView view, GroupInfo group) {
+        boolean raised =
+                view.featureLevel() >= FeatureLevel.SAFE_DEFAULTS && !group.name().name().isOwned();
+        return group.meta().revision() + (raised ? 1 : 0);
     }
 
     /**
@@ -124,11 +139,12 @@ public final class GroupDefinitions implements GroupDirectory {
     private static GroupSettings settings(
             MetadataView view, GroupInfo group, PartitionPlace place) {
         DeliveryPolicy delivery = group.spec().delivery();
+        TargetPartition letters = deadLetter(view, group, place);
         return new GroupSettings(
                 delivery.maxInFlight(),
-                delivery.maxDeliveries(),
+                letters == null || group.spec().limitsDeliveries() ? delivery.maxDeliveries() : 0,
                 delivery.backoff(),
-                deadLetter(view, group, place),
+                letters,
                 delivery.ackTimeout() == null ? 0 : delivery.ackTimeout().toMillis(),
                 delivery.maxOutstanding(),
                 group.spec().ordering() == Ordering.KEY ? group.spec().onFailure() : null);
@@ -139,10 +155,17 @@ public final class GroupDefinitions implements GroupDirectory {
      */
     private static @Nullable TargetPartition deadLetter(
             MetadataView view, GroupInfo group, PartitionPlace place) {
-        if (group.spec().deadLetter() == null) {
-            return null;
+        GroupSpec spec = group.spec();
+        if (OwnLetters.areKept(view.featureLevel(), group.name(), spec)) {
+            return TargetPartition.ownLetters(group.id());
         }
-        StreamInfo target = view.stream(group.name().sibling(group.spec().deadLetter()));
+        if (spec.choices().noLetters()) {
+            // Without a target, only a reject gives a message up.
+            return spec.limitsDeliveries() || spec.onFailure() == OnFailure.DEAD_LETTER
+                    ? TargetPartition.NOWHERE
+                    : null;
+        }
+        StreamInfo target = LetterStreams.target(view, group);
         return target == null
                 ? null
                 : new TargetPartition(target.id(), place.index() % target.spec().partitions());
@@ -161,6 +184,24 @@ public final class GroupDefinitions implements GroupDirectory {
 
     @Override
     public void publish(TargetPartition target, ProduceCall call) {
+        MetadataView view = metadata.get();
+        GroupInfo keeper = view.group(target.stream());
+        if (keeper == null) {
+            send(target, call);
+            return;
+        }
+        StreamInfo letters = LetterStreams.of(view, keeper);
+        if (letters == null) {
+            refuse(
+                    call,
+                    "the group's letters have no stream yet: "
+                            + partitions.requestLetters(keeper.id()));
+        } else {
+            send(new TargetPartition(letters.id(), 0), call);
+        }
+    }
+
+    private void send(TargetPartition target, ProduceCall call) {
         ControlGroup place = placeOf(target);
         NodeId leader = place == null ? self : Dormancy.contact(metadata.get(), place);
         StreamController local = place == null ? null : partitions.partition(place.id().value());
@@ -169,15 +210,17 @@ public final class GroupDefinitions implements GroupDirectory {
         } else if (local != null) {
             local.shard().execute(() -> local.produce(call));
         } else {
-            call.release().run();
-            call.answer()
-                    .failed(
-                            Failures.of(
-                                    ErrorCode.UNAVAILABLE,
-                                    "partition "
-                                            + target.partition()
-                                            + " of the dead-letter stream is not open yet"));
+            refuse(
+                    call,
+                    "partition "
+                            + target.partition()
+                            + " of the dead-letter stream is not open yet");
         }
+    }
+
+    private static void refuse(ProduceCall call, String why) {
+        call.release().run();
+        call.answer().failed(Failures.of(ErrorCode.UNAVAILABLE, why));
     }
 
     private @Nullable ControlGroup placeOf(TargetPartition target) {
@@ -187,7 +230,8 @@ public final class GroupDefinitions implements GroupDirectory {
 
     @Override
     public boolean isGone(TargetPartition target) {
-        return metadata.get().stream(target.stream()) == null;
+        MetadataView view = metadata.get();
+        return view.stream(target.stream()) == null && view.group(target.stream()) == null;
     }
 
     @Override

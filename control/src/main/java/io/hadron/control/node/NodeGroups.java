@@ -100,6 +100,7 @@ public final class NodeGroups {
                         logs.catchUp(),
                         logs.arrivals());
         partitions.sendStartsBy(new StartRequests(controller.sender(), controller.timer()));
+        partitions.requestLettersBy(new LetterStreamRequests(controller, clients.clock()));
         KnownLeaders leaders = new KnownLeaders(controller.metadata());
         return new ReplicaDirector(
                 self,

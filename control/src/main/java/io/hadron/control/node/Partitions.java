@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ public final class Partitions {
     private volatile boolean diskFull;
     private volatile @Nullable NodeTier tier;
     private volatile PartitionStart.Sender starts = (_, _) -> {};
+    private volatile Function<ObjectId, String> letterStreams = _ -> LetterStreamRequests.UNDER_WAY;
     private volatile LongConsumer demand = _ -> {};
     private volatile Runnable onClockJump = () -> {};
 
@@ -63,6 +65,15 @@ public final class Partitions {
 
     void sendStartsBy(PartitionStart.Sender sender) {
         starts = sender;
+    }
+
+    void requestLettersBy(LetterStreamRequests requests) {
+        letterStreams = requests::request;
+    }
+
+    /** Asks for the stream of a group's own letters. Returns why it is missing. */
+    String requestLetters(ObjectId group) {
+        return letterStreams.apply(group);
     }
 
     /** Gives the node a tier. Call it before the first partition opens. */

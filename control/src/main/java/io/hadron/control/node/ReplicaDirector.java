@@ -175,9 +175,11 @@ public final class ReplicaDirector implements ControllerListener {
                 case MetadataEvent.DormancyChanged changed ->
                         changed.partitions().forEach(id -> dormancyChanged(state.controlGroup(id)));
                 case MetadataEvent.NodeChanged _, MetadataEvent.NodeRemoved _ -> dormancy.recheck();
+                // A level may change the defaults of stored objects.
+                case MetadataEvent.LevelReached _ ->
+                        partitions.all().forEach(this::configureGroups);
                 case MetadataEvent.StreamCreated _,
                         MetadataEvent.ScheduleChanged _,
-                        MetadataEvent.LevelReached _,
                         MetadataEvent.AccessChanged _,
                         MetadataEvent.NamespaceCreated _,
                         MetadataEvent.NamespaceChanged _,

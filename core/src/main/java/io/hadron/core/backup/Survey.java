@@ -6,6 +6,7 @@ import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.OwnLetters;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
@@ -26,7 +27,8 @@ import java.util.function.Consumer;
  *
  * @param terms the term of each control group
  * @param revisions by id, of the chosen streams and their groups and pipelines
- * @param sharedStreams the streams that any client may use, unlike those of a connector or job
+ * @param sharedStreams the streams that any client may use or cause letters in, unlike those of a
+ *     connector or job
  */
 public record Survey(
         SortedMap<Long, Long> terms,
@@ -49,7 +51,7 @@ public record Survey(
             SchemaObject.StreamInfo stream = Objects.requireNonNull(view.stream(id));
             add.accept(stream);
             view.groupsOf(id).forEach(add);
-            if (!Owned.isOwned(stream.ref().name())) {
+            if (!Owned.isOwned(stream.ref().name()) || OwnLetters.isName(stream.ref().name())) {
                 shared.add(id.value());
             }
         }

@@ -89,7 +89,7 @@ public final class GroupFields {
                     .onlyIf(GroupSpec::hasOwnLaterWithin)
                     .since(FeatureLevel.HANDLERS, "laterWithin")
                     .doc(
-                            "After this time from a message's first later, later counts as a failed attempt.");
+                            "After this time from a message's first later, without pauses, later counts as a failed attempt.");
 
     public static final Field<Duration> ACK_TIMEOUT =
             SPEC.optional(
@@ -187,8 +187,6 @@ public final class GroupFields {
         OnFailure chosen = spec.get(ON_FAILURE);
         if (chosen != OnFailure.HOLD && ordering != Ordering.KEY && !spec.isWrong(ORDERING)) {
             spec.problem(ON_FAILURE, chosen.text() + " needs ordering: key");
-        } else if (chosen == OnFailure.DEAD_LETTER && !spec.has(DEAD_LETTER)) {
-            spec.problem(ON_FAILURE, "deadLetter needs a stream in spec.deadLetter");
         }
         return chosen;
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param stream the stream that the group consumes, in the same namespace
  * @param delivery limits and delays of message delivery
  * @param deadLetter stream in the same namespace that receives messages which failed too often;
- *     null = none
+ *     null = the group has {@link OwnLetters}, or drops such messages
  * @param start position at which a new group begins; ignored for an existing group
  * @param onFailure only used with ordering by key
  * @param mirror whether the group follows the progress of its namesake at the mirror's source

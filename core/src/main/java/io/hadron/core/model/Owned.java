@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Their names have the form {@code connector~inbox~17~tasks}. No name of a user has a tilde. The
  * number is the owner's id, so a worker that missed a reset cannot write to the new streams.
+ * A group's {@link OwnLetters} are owned too, and are none of these parts.
  */
 public enum Owned {
     /** A stream of tasks, and its group. */
@@ -95,13 +96,20 @@ public enum Owned {
 
     /** Returns true for the name of an owned stream or group, given without the namespace. */
     public static boolean isOwned(String name) {
-        return name.indexOf('~') >= 0 && (SHARED.contains(name) || NAME.matcher(name).matches());
+        return name.indexOf('~') >= 0
+                && (SHARED.contains(name)
+                        || OwnLetters.isName(name)
+                        || NAME.matcher(name).matches());
     }
 
     /** Returns the owner of a stream or group, or null if it has none. */
     public static @Nullable ObjectRef owner(String namespace, String name) {
         if (SHARED.contains(name)) {
             return ObjectRef.of(Kind.NAMESPACE, namespace);
+        }
+        String group = OwnLetters.owner(name);
+        if (group != null) {
+            return new ObjectRef(Kind.GROUP, namespace, group);
         }
         Matcher parts = NAME.matcher(name);
         return parts.matches()
@@ -118,7 +126,7 @@ public enum Owned {
         return owner == null ? ref : owner;
     }
 
-    /** Returns the part that a name stands for; null for {@link #SHARED} and names of users. */
+    /** Returns the part that a name stands for; null for all other names, also owned ones. */
     public static @Nullable Owned part(String name) {
         Matcher parts = NAME.matcher(name);
         return parts.matches() ? valueOf(parts.group(3).toUpperCase(Locale.ROOT)) : null;

@@ -94,6 +94,16 @@ public enum DurableState {
                     deleted(),
                     refused(),
                     kept())),
+    OWN_LETTERS(
+            "a group's own dead letters",
+            "document Group",
+            List.of(
+                    kept(),
+                    kept(),
+                    kept("lost ones are not always written again"),
+                    kept(),
+                    kept(),
+                    kept())),
     REDRIVE_MARKS(
             "the marks of `dlq redrive`",
             "key c",

@@ -14,7 +14,7 @@ import { commandLine } from '../../kit/shell.js';
 import { Notice } from '../../kit/state.js';
 import { Text, visible } from '../../kit/text.js';
 import { LetterDrawer, LetterTable, useSelection } from './letter-table.js';
-import { lettersRoute, ownerKind, ownerOf, ownerWord } from './owner.js';
+import { keepsOwn, lettersRoute, ownerKind, ownerOf, ownerWord } from './owner.js';
 import { useLetters, useReasons } from './reading.js';
 import { chooseReason, Reasons, useChosenReason } from './reasons.js';
 import { RedriveDialog, redriveNeeds } from './redrive.js';
@@ -40,7 +40,7 @@ export default function LettersPage({ namespace, name }) {
   /** @type {Owner[]} */
   const all = owners.data?.map(ownerOf) ?? [];
   const owner = all.find((one) => one.name === name && (one.pipeline || !pipeline));
-  const forbidden = missingRight(owner ? [need('consume', owner.stream)] : []);
+  const forbidden = missingRight(owner && !keepsOwn(owner) ? [need('consume', owner.stream)] : []);
   const title = html`Dead letters of <${Text} value=${name} />`;
   if (owner && !forbidden) {
     return html`<${Letters} key=${ownerWord(owner) + owner.stream} owner=${owner} title=${title} />`;
@@ -88,7 +88,8 @@ function Letters({ owner, title }) {
 
   const subtitle = html`
     ${ownerKind(owner)} <a href=${objectHref(ownerKind(owner), fullName(owner))}>${owner.name}</a>
-    ${' · stored in '}<a href=${objectHref('Stream', owner.stream)}>${owner.stream.split('/')[1]}</a>
+    ${!keepsOwn(owner) && html`
+      ${' · stored in '}<a href=${objectHref('Stream', owner.stream)}>${owner.stream.split('/')[1]}</a>`}
     ${' · a redrive publishes them again'}`;
   const allLabel = `Redrive all${waiting ? ` ${count(waiting)}` : ''}${reason.length ? ' with this reason' : ''}`;
   const actions = html`
@@ -149,14 +150,14 @@ function NoLetters({ owner, filtered }) {
 /** @param {{owner: Owner, onDone: () => void}} props */
 function Purge({ owner, onDone }) {
   return html`
-    <${Action} label="Purge" icon="trash-2" title="Purge ${owner.stream}?" typeName=${fullName(owner)}
-      needs=${[need('manage', owner.stream)]} unavailable=${owner.records ? '' : 'The stream is empty.'}
+    <${Action} label="Purge" icon="trash-2" title="Purge the letters of ${owner.name}?" typeName=${fullName(owner)}
+      needs=${[need('manage', keepsOwn(owner) ? fullName(owner) : owner.stream)]}
+      unavailable=${owner.records ? '' : 'There are no letters.'}
       request=${{ method: 'POST', path: `${lettersRoute(owner)}/purge`, query: { pipeline: owner.pipeline } }}
       command=${['dlq', 'purge', ownerWord(owner), '--yes']} onDone=${onDone}
       done=${(/** @type {PurgeResult} */ { purged }) => `Purged ${plural(purged, 'letter')}`}>
       <p>
-        This deletes every letter in the stream (${count(owner.records)} now), whatever is filtered or selected.
+        This deletes all its letters (${count(owner.records)} now), whatever is filtered or selected.
       </p>
-      <p class="muted">Other groups and pipelines that share the stream lose their letters too.</p>
     <//>`;
 }

@@ -7,7 +7,7 @@ import { Page, Toolbar } from '../../kit/page.js';
 import { href, objectHref, useNamespace, useParam } from '../../kit/router.js';
 import { State } from '../../kit/state.js';
 import { Table } from '../../kit/table.js';
-import { lettersRoute, ownerKind, ownerOf, ownerWord } from './owner.js';
+import { keepsOwn, lettersRoute, ownerKind, ownerOf, ownerWord } from './owner.js';
 
 /** @import { Owner } from './owner.js' */
 
@@ -30,10 +30,12 @@ const COLUMNS = [
   {
     title: 'Dead-letter stream',
     optional: true,
-    cell: ({ stream }) => html`<a href=${objectHref('Stream', stream)}>${stream.split('/')[1]}</a>`,
+    cell: (owner) => (keepsOwn(owner)
+      ? 'Its own'
+      : html`<a href=${objectHref('Stream', owner.stream)}>${owner.stream.split('/')[1]}</a>`),
   },
   countColumn('To redrive', (owner) => owner.toRedrive),
-  countColumn('In the stream', (owner) => owner.records),
+  countColumn('Letters', (owner) => owner.records),
 ];
 
 export default function DeadLetterList() {
@@ -43,7 +45,7 @@ export default function DeadLetterList() {
     <${Empty} command="hadron get groups -o yaml"
       action=${html`<${Button} href=${href('/groups')}>Show groups<//>`}
       text=${html`
-        No group or pipeline keeps dead letters. Add <code>deadLetter: STREAM</code> to its document.`} />`;
+        No group has given up a message, and no document names a <code>deadLetter</code> stream.`} />`;
   return html`
     <${Page} title="Dead letters" subtitle="Messages that were rejected, or have failed too often">
       <${Toolbar}><${Search} value=${search} onChange=${setSearch} placeholder="Search groups and pipelines" /><//>

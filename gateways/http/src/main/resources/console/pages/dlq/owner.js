@@ -21,6 +21,14 @@ export function ownerKind({ pipeline }) {
   return pipeline ? 'Pipeline' : 'Group';
 }
 
+/**
+ * Tells whether the letters are in the group's own stream, on which the group's rights hold.
+ * @param {Owner} owner
+ */
+export function keepsOwn({ stream }) {
+  return stream.includes('~');
+}
+
 /** @param {Owner} owner */
 export function lettersRoute({ namespace, name }) {
   return path`/dlq/${namespace}/${name}`;

@@ -10,7 +10,7 @@ import { objectHref } from '../../kit/router.js';
 import { Notice } from '../../kit/state.js';
 import { Text } from '../../kit/text.js';
 import { InlineValue } from '../../kit/value-view.js';
-import { lettersRoute, ownerWord } from './owner.js';
+import { keepsOwn, lettersRoute, ownerWord } from './owner.js';
 import { ReasonText } from './reasons.js';
 
 /**
@@ -25,6 +25,10 @@ const LONGEST_NAME = 100;
 
 /** @param {Owner} owner @param {string} target */
 export function redriveNeeds(owner, target) {
+  if (keepsOwn(owner)) {
+    const group = `${owner.namespace}/${owner.name}`;
+    return [either(need('groups', group), need('manage', group)), need('publish', target), need('consume', target)];
+  }
   // The group that remembers the redrives. Only the node knows how it shortens a long name.
   const memory = `${owner.pipeline ? 'redrive-pipeline' : 'redrive'}.${owner.name}`;
   return [

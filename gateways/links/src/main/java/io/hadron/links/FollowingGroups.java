@@ -6,10 +6,14 @@ import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.OwnLetters;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.proto.wire.ProgressEntry;
 import io.hadron.proto.wire.ProgressInstall;
 import io.hadron.proto.wire.ProgressInstalled;
 import io.hadron.server.api.ApiConnection;
+import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.progress.ProgressInstalls;
 import io.hadron.server.link.LinkHost;
 import java.util.ArrayDeque;
@@ -26,6 +30,7 @@ import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -118,7 +123,7 @@ final class FollowingGroups implements ProgressSync {
         mirrors.forEach(
                 each -> epochs.put(each.mirror.stream().id(), each.mirror.stream().copy().epoch()));
         boolean renew = System.nanoTime() - renewNanos >= 0;
-        Deque<Install> open = choose(host.metadata(), reading, mirrors);
+        Deque<Install> open = choose(host, reading, mirrors);
         dropEarly(open);
         while (!open.isEmpty()) {
             List<Install> step = nextStep(open);
@@ -161,9 +166,11 @@ final class FollowingGroups implements ProgressSync {
     }
 
     private static Deque<Install> choose(
-            MetadataView view,
+            LinkHost host,
             Function<LedMirror, SourceProgress> reading,
-            List<MirrorProgress> mirrors) {
+            List<MirrorProgress> mirrors)
+            throws InterruptedException {
+        MetadataView view = host.metadata();
         Deque<Install> installs = new ArrayDeque<>();
         ConnectorGroups connectors = new ConnectorGroups(view);
         for (MirrorProgress each : mirrors) {
@@ -174,7 +181,11 @@ final class FollowingGroups implements ProgressSync {
                                 ControlGroupKind.SPC,
                                 each.mirror.stream().id(),
                                 entry.getPartition());
-                if (group != null) {
+                List<Mirror> needed =
+                        entry.getHasLetters()
+                                ? letters(host, each, entry.getName())
+                                : connectors.needed(each.followers.mirror(), entry);
+                if (group != null && needed != null) {
                     installs.add(
                             new Install(
                                     each,
@@ -184,11 +195,36 @@ final class FollowingGroups implements ProgressSync {
                                                     connectors.local(
                                                             each.followers.mirror(), entry))
                                             .build(),
-                                    connectors.needed(each.followers.mirror(), entry)));
+                                    needed));
                 }
             }
         }
         return installs;
+    }
+
+    /**
+     * Returns the mirror of a group's own letters, which its progress counts as finished. Creates
+     * the mirror at the source's first letter, and returns null while it is missing.
+     */
+    private static @Nullable List<Mirror> letters(LinkHost host, MirrorProgress owner, String name)
+            throws InterruptedException {
+        QualifiedName group = owner.followers.mirror().sibling(new ObjectName(name));
+        String subject = "the group " + name;
+        String problem = "it waits for the mirror of its dead letters";
+        if (host.metadata().stream(OwnLetters.of(group)) == null
+                && !owner.problems.containsKey(subject)) {
+            try {
+                host.api().systemStreams().createLetters(group);
+            } catch (RequestFailure e) {
+                problem += ": " + e.failure().getMessage();
+            }
+        }
+        Mirror letters = Mirror.of(host.metadata().stream(OwnLetters.of(group)));
+        if (letters == null) {
+            owner.problems.putIfAbsent(subject, problem);
+            return null;
+        }
+        return List.of(letters);
     }
 
     private static List<Install> nextStep(Deque<Install> open) {

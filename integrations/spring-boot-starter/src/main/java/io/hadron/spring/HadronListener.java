@@ -32,7 +32,7 @@ public @interface HadronListener {
     /** Whether a missing group is created. */
     boolean createGroup() default true;
 
-    /** The dead-letter stream of a new group; empty = none. */
+    /** The dead-letter stream of a new group; empty = the group keeps its letters. */
     String deadLetter() default "";
 
     /** The attempts of a message in a new group; 0 = the broker's default. */

@@ -19,6 +19,7 @@ import io.hadron.client.TransactionBlock;
 import io.hadron.client.TransactionOutcome;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.GroupInfo;
 import io.hadron.core.model.FileText;
 import io.hadron.core.model.SecurityMode;
 import java.io.IOException;
@@ -184,6 +185,18 @@ public final class LocalHadron implements HadronClient {
         }
         all.sort(Comparator.comparingInt(Message::partition).thenComparingLong(Message::offset));
         return all;
+    }
+
+    /**
+     * Returns the records of a group's dead-letter stream, after {@link #settle}. Without {@code
+     * deadLetter}, these are the messages that the group has given up.
+     */
+    public List<Message> deadLetters(String group) {
+        settle();
+        GroupInfo info = client.admin().group(group);
+        return info.deadLetter().isEmpty()
+                ? List.of()
+                : outputs(info.namespace() + "/" + info.deadLetter());
     }
 
     /** Returns the broker's time. */

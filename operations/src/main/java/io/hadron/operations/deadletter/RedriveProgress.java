@@ -54,7 +54,7 @@ final class RedriveProgress {
                         ? cursor.group(3)
                         : HexFormat.of().toHexDigits(System.currentTimeMillis())
                                 + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
-        left = Spans.of(call, owner.letters(), continued ? cursor.group(4) : "");
+        left = Spans.of(owner.offsets(call), continued ? cursor.group(4) : "");
         named = new TreeSet<>(order.letters());
         for (Letter letter : named) {
             if (!continued && !left.contains(letter)) {

@@ -26,7 +26,11 @@ final class Spans {
      * Returns the part of a cursor that the stream still has; an empty cursor = the whole stream.
      */
     static Spans of(Call call, String stream, String cursor) {
-        List<PartitionOffsets> present = call.admin().offsets(stream, StartAt.first());
+        return of(call.admin().offsets(stream, StartAt.first()), cursor);
+    }
+
+    /** The same for a stream with these offsets. */
+    static Spans of(List<PartitionOffsets> present, String cursor) {
         Spans found = new Spans();
         if (cursor.isEmpty()) {
             present.stream()

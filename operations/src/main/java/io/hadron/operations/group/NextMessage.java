@@ -8,11 +8,13 @@ import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Figures;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.deadletter.LetterOwner;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Joins a group to take one message and settle it. */
 public final class NextMessage implements AutoCloseable {
+    private final Call call;
     private final String name;
     private final GroupInfo info;
     private final Consumer consumer;
@@ -20,6 +22,7 @@ public final class NextMessage implements AutoCloseable {
     private boolean settled;
 
     public NextMessage(Call call, String name) {
+        this.call = call;
         this.name = name;
         this.info = call.admin().group(name);
         this.consumer =
@@ -62,10 +65,11 @@ public final class NextMessage implements AutoCloseable {
                 yield "is nacked.";
             }
             case Verdict.Reject(String reason) -> {
+                boolean kept = LetterOwner.keepsLetters(call, info);
                 message.reject(reason);
-                yield info.deadLetter().isEmpty()
-                        ? "is rejected and dropped: the group has no dead-letter stream."
-                        : "is rejected; see hadron dlq show " + name;
+                yield kept
+                        ? "is rejected; see hadron dlq show " + name
+                        : "is rejected and dropped: the group has no dead-letter stream.";
             }
             case Verdict.Release _ ->
                     "is back with its group. --ack, --nack or --reject REASON settles it.";

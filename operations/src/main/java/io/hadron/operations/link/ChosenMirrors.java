@@ -1,12 +1,15 @@
 package io.hadron.operations.link;
 
+import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.core.fields.GroupFields;
 import io.hadron.core.fields.StreamFields;
+import io.hadron.core.model.OwnLetters;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.schema.ObjectFacts;
 import io.hadron.operations.work.Documents;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +32,7 @@ final class ChosenMirrors {
     final SortedMap<String, ComparedObject> connectors = new TreeMap<>();
     final FollowingConnectors work = new FollowingConnectors();
     final Set<String> promotedBefore = new HashSet<>();
+    private final List<String> letters = new ArrayList<>();
     private final Set<String> staying = new HashSet<>();
     private final Set<String> existing = new HashSet<>();
     private final Set<String> topics = new HashSet<>();
@@ -98,9 +102,19 @@ final class ChosenMirrors {
         }
     }
 
-    /** Returns the names of the mirrors, and then those of their connectors. */
+    /** Finds the mirrors with the own letters of the groups, which the cluster promotes too. */
+    void findLetters(Admin admin) {
+        for (ComparedObject group : groups.values()) {
+            admin.get("Stream", group.namespace(), OwnLetters.nameFor(group.info().ref().name()))
+                    .forEach(stream -> letters.add(MirrorDocuments.name(stream.ref())));
+        }
+    }
+
+    /** Returns the names of the mirrors, and then those of their groups and connectors. */
     List<String> allMirrors() {
-        return Stream.concat(streams.keySet().stream(), work.mirrors()).toList();
+        return Stream.concat(
+                        Stream.concat(streams.keySet().stream(), letters.stream()), work.mirrors())
+                .toList();
     }
 
     SortedMap<String, ComparedObject> followers(String kind) {
@@ -191,15 +205,15 @@ final class ChosenMirrors {
 
     /** The cluster checks this too, but not in a dry run. */
     private void checkLetters(ComparedObject group) {
-        String letters = group.qualified(group.document().deadLetter());
-        if (staying.contains(letters)) {
+        String target = group.qualified(group.document().deadLetter());
+        if (staying.contains(target)) {
             throw new OperationFailure(
                     FailureKind.CONFLICT,
                     "the group "
                             + group.name()
                             + " would write its dead letters into the mirror "
-                            + letters,
-                    "promote " + letters + " too");
+                            + target,
+                    "promote " + target + " too");
         }
     }
 }

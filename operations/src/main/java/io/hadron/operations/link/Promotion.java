@@ -85,6 +85,7 @@ public final class Promotion {
         this.order = order;
         this.chosen =
                 new ChosenMirrors(order, call.admin().get(ChosenMirrors.KINDS, "", ""), fromKafka);
+        chosen.findLetters(call.admin());
         this.mirrors = chosen.streams;
     }
 

@@ -213,7 +213,7 @@ class FindingsTest {
     void rejectedMessagesAreAFindingUntilTheGroupKeepsThem() {
         try (LocalCall call = LocalCall.start()) {
             LocalHadron hadron = call.client();
-            String group = "{kind: Group, metadata: {name: g}, spec: {stream: dead}}";
+            String group = "{kind: Group, metadata: {name: g}, spec: {stream: dead, deadLetter: none}}";
             hadron.applyYaml(group);
             Supplier<List<Finding>> found =
                     () ->
@@ -228,7 +228,7 @@ class FindingsTest {
             assertThat(brief(found.get())).containsExactly("skipped-records Group/default/g");
             assertThat(found.get().getFirst().text()).contains("1 rejected message");
             hadron.applyYaml("{kind: Stream, metadata: {name: kept}}");
-            hadron.applyYaml(group.replace("dead", "dead, deadLetter: kept"));
+            hadron.applyYaml(group.replace("none", "kept"));
             assertThat(found.get()).isEmpty();
         }
     }

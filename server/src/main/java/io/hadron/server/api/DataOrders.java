@@ -5,6 +5,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OwnLetters;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.RedriveMarks;
 import io.hadron.core.model.SchemaObject;
@@ -63,6 +64,9 @@ final class DataOrders {
                             "CONNECTOR_" + named.group(1).toUpperCase(Locale.ROOT),
                             named.group(2))
                     : about(stream, "CONNECTOR_UNPARK", "retry or discard");
+        }
+        if (OwnLetters.isName(group)) {
+            return about(stream, "DLQ_REDRIVE", "");
         }
         if (!group.startsWith(RedriveMarks.GROUP_PREFIX)
                 && !group.startsWith(RedriveMarks.PIPELINE_PREFIX)) {
@@ -136,6 +140,9 @@ final class DataOrders {
 
     /** Returns the groups and pipelines whose dead letters go to a stream. */
     static Stream<ObjectRef> ownersOfLetters(MetadataView view, ObjectRef stream) {
+        if (OwnLetters.isName(stream.name())) {
+            return Stream.of(Owned.ownerOrSelf(stream));
+        }
         Predicate<@Nullable ObjectName> names =
                 name -> name != null && name.value().equals(stream.name());
         return Stream.<SchemaObject>concat(

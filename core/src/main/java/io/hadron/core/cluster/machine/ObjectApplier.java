@@ -4,6 +4,7 @@ import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.document.AppliedChange;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.planner.LetterStreams;
 import io.hadron.core.cluster.planner.OwnedObjects;
 import io.hadron.core.cluster.planner.Ownership;
 import io.hadron.core.cluster.planner.PlannedChange;
@@ -325,6 +326,11 @@ final class ObjectApplier {
             case GroupInfo group -> {
                 partitions.remove(group);
                 removedReaders.add(group);
+                StreamInfo letters = LetterStreams.of(editor.state(), group);
+                if (letters != null) {
+                    remove(existing(ObjectRef.group(letters.name())));
+                    remove(letters);
+                }
             }
             case LinkInfo _ -> {}
             case RoleInfo _ -> editor.rightsChanged();

@@ -6,6 +6,8 @@ import io.hadron.core.model.Kind;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NamespaceSpec;
+import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OwnLetters;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -43,19 +45,24 @@ final class PartitionQuotas {
             if (change.spec() instanceof NamespaceSpec wanted) {
                 setQuota(change.ref().namespaceName(), wanted.maxPartitions());
                 stated.add(change.ref().namespaceName());
-            } else if (change.ref().kind().inNamespace()) {
+            } else if (change.ref().kind().inNamespace() && counts(change.ref())) {
                 growth.merge(change.ref().namespaceName(), added(state, change), Long::sum);
             }
         }
         if (!quotas.isEmpty()) {
             for (StreamInfo stream : state.streams()) {
-                if (Owned.SHARED.contains(stream.ref().name())) {
+                if (!counts(stream.ref())) {
                     continue;
                 }
                 present.merge(
                         stream.name().namespace(), (long) stream.spec().partitions(), Long::sum);
             }
         }
+    }
+
+    /** In a full namespace, workers must still start, and groups must still keep their letters. */
+    private static boolean counts(ObjectRef ref) {
+        return !Owned.SHARED.contains(ref.name()) && !OwnLetters.isName(ref.name());
     }
 
     /** Returns one problem for each namespace that grows beyond its quota. */

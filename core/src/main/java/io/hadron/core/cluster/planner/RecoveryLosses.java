@@ -4,6 +4,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.model.OwnLetters;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import java.util.ArrayList;
@@ -91,13 +92,15 @@ public final class RecoveryLosses {
     }
 
     private static void addWriters(List<String> losses, MetadataView view, StreamInfo stream) {
-        if (view.groups().stream()
-                .anyMatch(group ->
-                        group.name().namespace().equals(stream.name().namespace())
-                                && stream.name().name().equals(group.spec().deadLetter()))) {
+        boolean ofGroup = OwnLetters.isName(stream.ref().name());
+        if (ofGroup
+                || view.groups().stream()
+                        .anyMatch(group ->
+                                group.name().namespace().equals(stream.name().namespace())
+                                        && stream.name().name().equals(group.spec().deadLetter()))) {
             losses.add("lost dead letters are not written again");
         }
-        if (stream.name().name().isOwned()) {
+        if (stream.name().name().isOwned() && !ofGroup) {
             losses.add(
                     "the owner of this stream may repeat work, or lose a task; check it, and reset or apply it again if it stands still");
         }

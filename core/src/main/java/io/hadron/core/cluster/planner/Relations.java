@@ -66,6 +66,7 @@ final class Relations {
         new WorkRelations(after).check();
         new MirrorRelations(after).check();
         new ScheduleRelations(after).check();
+        LetterStreams.check(after);
         new CompactedUses(state, planned, problems).check();
         new WorkLimits(state, problems).check(planned.values());
         problems.addAll(new PartitionQuotas(state, planned.values()).problems());

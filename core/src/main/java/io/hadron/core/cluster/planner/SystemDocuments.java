@@ -5,6 +5,7 @@ import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.SchemaObject;
@@ -56,6 +57,13 @@ public final class SystemDocuments {
         }
         if (document.spec() instanceof GroupSpec group
                 && SystemStreams.READABLE.contains(document.name().sibling(group.stream()))) {
+            if (group.onFailure() == OnFailure.DEAD_LETTER && group.deadLetter() == null) {
+                return new Problem(
+                        ProblemCode.INVALID_VALUE,
+                        document.origin().of("spec.onFailure"),
+                        document.ref() + ": a group of a system stream cannot have dead letters",
+                        "write hold or skip");
+            }
             return group.deadLetter() == null
                     ? null
                     : new Problem(

@@ -1,11 +1,16 @@
 package io.hadron.kafka.share;
 
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.LetterStreams;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.KafkaNames;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.kafka.api.Exchange;
 import io.hadron.kafka.share.ShareDescriptions.Found;
 import io.hadron.kafka.topic.GroupConfigs;
@@ -135,8 +140,10 @@ public final class ShareGroups {
                 }
                 response.responses().add(result);
             }
+            MetadataView view = new Catalog(exchange.door()).view();
+            chosen.forEach(found -> requireNoLetters(view, found.group()));
             if (chosen.containsAll(known.values())) {
-                chosen.forEach(found -> requireOnlyProgress(found.group()));
+                chosen.forEach(found -> requireOnlyProgress(view, found.group()));
             }
             delete(exchange.door(), chosen);
         } catch (ApiException e) {
@@ -149,11 +156,28 @@ public final class ShareGroups {
         exchange.answer(new DeleteShareGroupOffsetsResponse(response));
     }
 
+    /** The request stands for a reset, and nobody expects it to delete rejected records. */
+    private static void requireNoLetters(MetadataView view, GroupInfo group) {
+        if (LetterStreams.of(view, group) != null) {
+            throw Errors.POLICY_VIOLATION.exception(
+                    "the group "
+                            + group.name()
+                            + " would lose its dead letters with its offsets; use hadron group seek, or delete the group");
+        }
+    }
+
     /** A member would create the group again from its configs, which lack these settings. */
-    private static void requireOnlyProgress(GroupInfo group) {
+    private static void requireOnlyProgress(MetadataView view, GroupInfo group) {
         GroupSpec spec = group.spec();
+        StreamInfo stream = view.stream(group.streamId());
+        boolean keyedByDefault =
+                view.featureLevel() >= FeatureLevel.SAFE_DEFAULTS
+                        && stream != null
+                        && stream.spec().retention().compact();
         if (spec.deadLetter() != null
-                || spec.ordering() != Ordering.NONE
+                || spec.choices().noLetters()
+                || spec.ordering() != (keyedByDefault ? Ordering.KEY : Ordering.NONE)
+                || spec.onFailure() != OnFailure.HOLD
                 || !spec.types().isEmpty()
                 || spec.limit() != null) {
             throw Errors.POLICY_VIOLATION.exception(

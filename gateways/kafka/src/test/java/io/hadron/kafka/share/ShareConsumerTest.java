@@ -15,6 +15,7 @@ import static org.apache.kafka.clients.consumer.AcknowledgeType.RENEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Event;
+import io.hadron.client.StartAt;
 import io.hadron.kafka.fixture.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,6 +123,20 @@ class ShareConsumerTest {
             assertThat(settle(member, RENEW)).containsExactly("hard#2");
             assertThat(settle(member, RELEASE)).containsExactly("hard#2");
             assertThat(requireNonNull(reader.poll(PATIENCE)).valueText()).isEqualTo("hard");
+        }
+    }
+
+    @Test
+    void aGroupWithoutADocumentKeepsItsRejectedRecords() {
+        queue.publish("bad");
+        queue.configure("share.auto.offset.reset", "earliest");
+        try (var member = queue.member()) {
+            assertThat(settle(member, REJECT)).containsExactly("bad#1");
+            until(() -> queue.lag() == 0);
+        }
+        String letters = node.hadron().admin().group(queue.group()).deadLetter();
+        try (var reader = node.hadron().reader(letters).from(StartAt.first()).open()) {
+            assertThat(requireNonNull(reader.poll(PATIENCE)).valueText()).isEqualTo("bad");
         }
     }
 

@@ -2,6 +2,7 @@ package io.hadron.operations.backup.restore;
 
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Dedupe;
+import io.hadron.core.model.OwnLetters;
 import io.hadron.core.model.Owned;
 import io.hadron.operations.backup.format.SavedPoint;
 import io.hadron.operations.backup.format.SavedStream;
@@ -11,17 +12,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Pairs the saved streams of connectors, jobs and plugins with the new ones, whose names have new
- * ids.
+ * ids. The own letters of a group keep their name.
  */
 final class OwnedStreams {
     private final Map<ObjectRef, Map<Owned, SavedStream>> byOwner = new HashMap<>();
 
+    private final Map<ObjectRef, SavedStream> letters = new HashMap<>();
     private final boolean hasState;
 
     OwnedStreams(SavedPoint point) {
@@ -32,6 +35,8 @@ final class OwnedStreams {
             if (part != null && part.isRestored()) {
                 byOwner.computeIfAbsent(owner(ref.namespace(), ref.name()), _ -> new TreeMap<>())
                         .put(part, stream);
+            } else if (OwnLetters.isName(ref.name())) {
+                letters.put(owner(ref.namespace(), ref.name()), stream);
             }
         }
     }
@@ -49,6 +54,11 @@ final class OwnedStreams {
         return owner.isSource() && !hasState
                 ? Map.of()
                 : byOwner.getOrDefault(owner.ref(), Map.of());
+    }
+
+    /** Returns the own letters of a group, if it had any. */
+    Optional<SavedStream> letters(Draft owner) {
+        return Optional.ofNullable(letters.get(owner.ref()));
     }
 
     /** Returns the streams of an owner that exists in its staged form. */

@@ -7,6 +7,7 @@ import io.hadron.client.internal.progress.ProgressRow;
 import io.hadron.core.fields.PipelineFields;
 import io.hadron.core.fields.StageFields;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.OwnLetters;
 import io.hadron.core.model.Owned;
 import io.hadron.ddl.SpecView;
 import io.hadron.operations.Call;
@@ -90,7 +91,8 @@ final class Readers {
     private @Nullable String stagedName(ObjectRef saved) {
         Owned part = Owned.part(saved.name());
         if (part == null) {
-            return cluster.isStaged(saved) ? saved.name() : null;
+            // Only the letters of a staged group are restored, so their marks are wanted too.
+            return OwnLetters.isName(saved.name()) || cluster.isStaged(saved) ? saved.name() : null;
         }
         ObjectRef owner = OwnedStreams.owner(saved.namespace(), saved.name());
         return cluster.isStaged(owner)

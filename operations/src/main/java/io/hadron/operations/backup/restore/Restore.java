@@ -339,6 +339,7 @@ public final class Restore {
             if (draft.records() != null) {
                 streams.add(ids(draft) == null ? draft.records() : draft.records().fromStart());
             }
+            owned.letters(draft).ifPresent(streams::add);
             owned.saved(draft)
                     .forEach((part, saved) ->
                             streams.add(owned.ids(part) == null ? saved : saved.fromStart()));
@@ -369,9 +370,17 @@ public final class Restore {
                                         .equals(OffsetKind.DENSE.text())));
             } else if (draft.ownsStreams()) {
                 streams.addAll(owned.mirrors(draft, cluster));
+            } else {
+                owned.letters(draft).map(this::mirrorOfLetters).ifPresent(streams::add);
             }
         }
         return streams;
+    }
+
+    /** The node creates the stream of a staged group when it is asked for the leaders. */
+    private Mirror mirrorOfLetters(SavedStream saved) {
+        long id = call.admin().metadata(List.of(saved.name())).getFirst().id();
+        return new Mirror(saved.name(), id, saved, null);
     }
 
     /** Gives each partition its first offset, which may lie within a batch. */

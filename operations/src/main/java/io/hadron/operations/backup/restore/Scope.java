@@ -7,6 +7,7 @@ import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Owned;
 import io.hadron.ddl.AddressKeys;
+import io.hadron.ddl.ExportedDefaults;
 import io.hadron.ddl.SpecView;
 import io.hadron.ddl.WorkField;
 import io.hadron.ddl.WorkFields;
@@ -120,8 +121,10 @@ final class Scope {
                         reader.ref()
                                 + " followed a link. Its last stages and outputs may repeat with their keys, as after a forced promotion");
             }
+            int level = point.manifest().coverage().featureLevel();
+            SpecView spec = ExportedDefaults.removedFrom(reader.view(), level).spec();
             readers.computeIfAbsent(reader.input(), _ -> new ArrayList<>())
-                    .add(reader.withSpec(reader.spec().without(GroupFields.MIRROR)));
+                    .add(reader.withSpec(spec.without(GroupFields.MIRROR)));
         }
     }
 
@@ -216,12 +219,19 @@ final class Scope {
      */
     private List<ObjectRef> outputs(Draft reader) {
         return Stream.of(
-                        reader.outputs().stream(),
+                        reader.outputs().stream().filter(output -> !meansDropping(reader, output)),
                         pipelines.outputs(reader).filter(documents::containsKey),
                         calleeInputs(reader))
                 .flatMap(each -> each)
                 .distinct()
                 .toList();
+    }
+
+    /** A group's {@code deadLetter: none} names a stream only if there is one. */
+    private boolean meansDropping(Draft reader, ObjectRef output) {
+        return reader.is("Group")
+                && output.name().equals(GroupFields.NO_LETTERS.value())
+                && !documents.containsKey(output);
     }
 
     /** The point has the documents of all pipelines, also of those without their state. */

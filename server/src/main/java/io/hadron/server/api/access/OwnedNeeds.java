@@ -36,6 +36,9 @@ final class OwnedNeeds {
         if (owner == null) {
             return null;
         }
+        if (owner.kind() == Kind.GROUP) {
+            return LetterNeeds.ofOwn(view, right, owner);
+        }
         Owned part = Owned.part(named.name());
         if (part == null) {
             return ofShared(right, owner);

@@ -9,6 +9,7 @@ import io.hadron.core.backup.PartitionEnd;
 import io.hadron.core.backup.Survey;
 import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.LetterStreams;
 import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.FeatureLevel;
@@ -78,6 +79,7 @@ record BackupAnswers(NodeParts parts) {
                             .distinct()
                             .toList();
         }
+        streams = withLetters(view, streams);
         MetadataRequest.Builder named = MetadataRequest.newBuilder();
         streams.forEach(stream -> named.addStreams(stream.name().toString()));
         SurveyResponse.Builder response =
@@ -116,6 +118,16 @@ record BackupAnswers(NodeParts parts) {
                     response);
         }
         return response.build();
+    }
+
+    /** The saved progress of a group counts its letters as finished. */
+    private static List<SchemaObject.StreamInfo> withLetters(
+            MetadataView view, List<SchemaObject.StreamInfo> streams) {
+        return Stream.concat(
+                        streams.stream(),
+                        streams.stream().flatMap(input -> LetterStreams.ofGroupsOn(view, input)))
+                .distinct()
+                .toList();
     }
 
     /** The reports of workers describe running processes, so no backup has them. */

@@ -1,21 +1,20 @@
 package io.hadron.server.api.group;
 
-import io.hadron.core.model.ObjectName;
+import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.LetterStreams;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.proto.wire.GroupPartition;
 import io.hadron.proto.wire.GroupUnanswered;
-import org.jspecify.annotations.Nullable;
 
 /** Consumer groups as wire messages. */
 final class GroupWireCodec {
     private GroupWireCodec() {}
 
     static io.hadron.proto.wire.GroupInfo info(
-            GroupInfo group,
-            @Nullable StreamInfo stream,
-            GroupPartitionAnswers<GroupPartition> figures) {
-        ObjectName deadLetter = group.spec().deadLetter();
+            GroupInfo group, MetadataView view, GroupPartitionAnswers<GroupPartition> figures) {
+        StreamInfo stream = view.stream(group.streamId());
+        StreamInfo letters = LetterStreams.target(view, group);
         io.hadron.proto.wire.GroupInfo.Builder info =
                 io.hadron.proto.wire.GroupInfo.newBuilder()
                         .setNamespace(group.name().namespace().value())
@@ -31,7 +30,7 @@ final class GroupWireCodec {
                                         && figures.answers().values().stream()
                                                 .allMatch(GroupPartition::getPaused))
                         .addAllPartitions(figures.answers().values())
-                        .setDeadLetter(deadLetter == null ? "" : deadLetter.value());
+                        .setDeadLetter(letters == null ? "" : letters.ref().name());
         figures.failures()
                 .forEach((index, failure) ->
                         info.addUnanswered(

@@ -117,6 +117,11 @@ public final class SystemStreamCreator {
         create(List.of(KafkaGroupStream.NAME), KafkaGroupStream::creation);
     }
 
+    /** Creates the stream of a group's own dead letters, unless it exists. */
+    public void createLetters(QualifiedName group) throws RequestFailure, InterruptedException {
+        workers.createLetters(group);
+    }
+
     /** Creates streams in one change, and waits a while for their leaders. */
     private void create(List<QualifiedName> streams, Function<MetadataView, ChangeSet> creation)
             throws RequestFailure, InterruptedException {

@@ -4,15 +4,19 @@ import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.planner.LetterStreams;
 import io.hadron.core.cluster.planner.OwnedObjects;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.OwnLetters;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.proto.ErrorCode;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.RequestFailure;
@@ -20,7 +24,10 @@ import io.hadron.server.api.calls.ServingWaiter;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Creates a stream that the workers share when a client first asks for its leaders. Blocks. */
+/**
+ * Creates an owned stream when a client first asks for its leaders: one that the workers share, or
+ * that for the letters of a group that is being restored. Blocks.
+ */
 record WorkerStreamCreator(
         Supplier<MetadataView> metadata,
         FreshMetadata fresh,
@@ -31,12 +38,37 @@ record WorkerStreamCreator(
         for (String stream : streams) {
             int slash = stream.indexOf('/');
             String name = stream.substring(slash + 1);
-            if (slash > 0 && Owned.SHARED.contains(name)) {
-                String namespace = stream.substring(0, slash);
-                if (Names.namespaceProblem(namespace) == null) {
-                    create(OwnedObjects.shared(new NamespaceName(namespace), name));
-                }
+            String namespace = stream.substring(0, Math.max(0, slash));
+            if (!Owned.isOwned(name) || Names.namespaceProblem(namespace) != null) {
+                continue;
             }
+            String keeper = OwnLetters.owner(name);
+            if (Owned.SHARED.contains(name)) {
+                create(OwnedObjects.shared(new NamespaceName(namespace), name));
+            } else if (keeper != null && awaitsRestore(QualifiedName.of(namespace, keeper))) {
+                createLetters(QualifiedName.of(namespace, keeper));
+            }
+        }
+    }
+
+    private boolean awaitsRestore(QualifiedName name) throws RequestFailure, InterruptedException {
+        if (metadata.get().stream(OwnLetters.of(name)) != null) {
+            return false;
+        }
+        GroupInfo group = fresh.fresh().group(name);
+        return group != null
+                && group.spec().mirror()
+                && group.meta().labels().values().containsKey(MirrorSpec.Restored.LABEL);
+    }
+
+    /** Creates the stream for the letters of a group, unless it exists. */
+    void createLetters(QualifiedName name) throws RequestFailure, InterruptedException {
+        MetadataView view = fresh.fresh();
+        SystemStreamCreator.requireLevel(
+                view, "a group's own dead letters", FeatureLevel.SAFE_DEFAULTS);
+        GroupInfo group = view.group(name);
+        if (group != null && LetterStreams.of(view, group) == null) {
+            send(view, LetterStreams.creation(view, group), OwnLetters.of(name));
         }
     }
 
@@ -52,8 +84,12 @@ record WorkerStreamCreator(
         if (view.namespace(name.namespace()) == null || view.stream(name) != null) {
             return;
         }
-        ChangeSet creation = OwnedObjects.sharedCreation(view, name);
-        // Workers repeat the attempt, and a refused command would fill the controller's log.
+        send(view, OwnedObjects.sharedCreation(view, name), name);
+    }
+
+    private void send(MetadataView view, ChangeSet creation, QualifiedName name)
+            throws RequestFailure, InterruptedException {
+        // Callers repeat the attempt, and a refused command would fill the controller's log.
         List<Problem> problems = Planner.plan(view, creation).problems();
         if (problems.isEmpty()
                 && commands.send(

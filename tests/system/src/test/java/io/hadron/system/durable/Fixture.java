@@ -25,6 +25,7 @@ interface Fixture {
             case NACK_DELAYS -> GroupFixtures::nackDelays;
             case GROUP_PAUSES -> GroupFixtures::groupPauses;
             case DEAD_LETTERS -> GroupFixtures::deadLetters;
+            case OWN_LETTERS -> GroupFixtures::ownLetters;
             case REDRIVE_MARKS -> GroupFixtures::redriveMarks;
             case PRODUCERS -> KafkaFixtures::producers;
             case KAFKA_OFFSETS -> KafkaFixtures::kafkaOffsets;

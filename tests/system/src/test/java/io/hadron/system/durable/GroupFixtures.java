@@ -134,6 +134,22 @@ final class GroupFixtures {
         return () -> StreamFixtures.fateOf(user.values("$"), "a");
     }
 
+    /** The first letter comes after the first copy, which therefore lacks the stream. */
+    static Callable<Fate> ownLetters(User user) {
+        create(user, "");
+        user.laterChange =
+                () -> {
+                    user.publish("a");
+                    user.settle(user.receive(GROUP), "'reject':'bad'");
+                    until(() -> user.admin().group(user.name).lag() == 0);
+                };
+        return () -> {
+            until(() -> user.admin().group(user.name).isComplete());
+            assertThat(user.get("/dlq/default/$").findValuesAsText("value")).containsExactly("a");
+            return Fate.KEPT;
+        };
+    }
+
     static Callable<Fate> redriveMarks(User user) {
         var _ = deadLetters(user);
         user.laterChange = () -> user.run("dlq redrive $");
