@@ -45,7 +45,7 @@ public final class DlqCommand {
             name = "list",
             aliases = "ls",
             description =
-                    "List groups and pipelines with a dead-letter stream, and the number of dead letters.")
+                    "List groups and pipelines that have a dead-letter stream or have had a letter, with their numbers.")
     static final class ListQueues extends CliCommand {
         private static final Table<DeadLetterQueue> TABLE =
                 new Table<>(
@@ -58,8 +58,15 @@ public final class DlqCommand {
 
         @Override
         protected int run(Session session) {
-            session.output()
-                    .rows(DeadLetterOperations.list(session, session.listedNamespace()), TABLE);
+            List<DeadLetterQueue> rows =
+                    DeadLetterOperations.list(session, session.listedNamespace());
+            session.output().rows(rows, TABLE);
+            rows.stream()
+                    .filter(DeadLetterQueue::upperBound)
+                    .map(DeadLetterQueue::stream)
+                    .distinct()
+                    .forEach(stream ->
+                            session.say("The numbers for " + stream + " are upper bounds."));
             return ExitCode.OK;
         }
     }
@@ -186,8 +193,8 @@ public final class DlqCommand {
     @Command(
             name = "purge",
             description = {
-                "Delete all records of a dead-letter stream.",
-                "This includes the dead letters of other groups that share the stream."
+                "Delete the dead letters of a group or a pipeline.",
+                "The letters of others that share its dead-letter stream stay."
             })
     static final class Purge extends CliCommand {
         @Parameters(index = "0", paramLabel = "GROUP|PIPELINE", description = OWNER)
@@ -203,7 +210,7 @@ public final class DlqCommand {
             LetterOwner owner = LetterOwner.find(session, session.names(), group);
             PurgeResult result =
                     DeadLetterOperations.purge(
-                            session, owner, records -> confirm(session, records, owner.letters()));
+                            session, owner, records -> confirm(session, records, owner));
             long purged = result.purged();
             session.output()
                     .object(
@@ -214,11 +221,15 @@ public final class DlqCommand {
             return ExitCode.OK;
         }
 
-        private void confirm(Session session, long records, String stream) {
+        private void confirm(Session session, long records, LetterOwner owner) {
             Confirmation.require(
                     session,
                     yes,
-                    "Delete " + Plural.of(records, "dead letter") + " on " + stream + "?");
+                    "Delete %s of %s on %s?"
+                            .formatted(
+                                    Plural.of(records, "dead letter"),
+                                    owner.name(),
+                                    owner.letters()));
         }
     }
 }

@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
  * @param namespace of the group or pipeline
  * @param group the name of the group; empty for a pipeline
  * @param stream the dead-letter stream, as namespace/name
- * @param records in that stream, including the letters of other owners that share it
- * @param toRedrive records of that stream that no redrive of this owner has finished
+ * @param records the owner's letters in that stream
+ * @param toRedrive those of them that no redrive has sent back
  * @param pipeline the name of the pipeline; absent for a group
+ * @param upperBound both numbers may include the letters of others, since the stream is shared and
+ *     was not read in full
  */
 public record DeadLetterQueue(
         String namespace,
@@ -19,7 +21,8 @@ public record DeadLetterQueue(
         String stream,
         long records,
         long toRedrive,
-        @Absent @Nullable String pipeline) {
+        @Absent @Nullable String pipeline,
+        @Absent boolean upperBound) {
 
     /** Returns the name of the group or pipeline. */
     public String owner() {

@@ -30,7 +30,8 @@ public final class LetterPages {
         this.call = call;
         this.owner = owner;
         this.allowance = allowance;
-        this.left = Spans.of(call, owner.letters(), cursor);
+        this.left = Spans.of(owner.offsets(call), cursor);
+        PurgeMarks.ask(call, owner).heads().forEach(left::advance);
         this.states = LetterStates.ask(call, owner);
     }
 

@@ -2,10 +2,12 @@ package io.hadron.operations.deadletter;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.GroupInfo;
+import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.operations.Call;
 import io.hadron.proto.ErrorCode;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells from the group that remembers the redrives which letters were sent back.
@@ -25,17 +27,7 @@ record LetterStates(
 
     static LetterStates ask(Call call, LetterOwner owner) {
         try {
-            GroupInfo group = call.admin().group(owner.namespace() + "/" + owner.memory());
-            if (!group.stream().equals(owner.deadLetter())) {
-                return new LetterStates(call, owner, Map.of(), WAITING, false);
-            }
-            return new LetterStates(
-                    call,
-                    owner,
-                    group.partitions().stream()
-                            .collect(Collectors.toMap(GroupInfo.Partition::index, part -> part)),
-                    UNKNOWN,
-                    group.paused());
+            return from(call, owner, call.admin().group(owner.namespace() + "/" + owner.memory()));
         } catch (HadronException e) {
             if (e.code() == ErrorCode.UNAUTHORIZED) {
                 throw e;
@@ -47,6 +39,34 @@ record LetterStates(
                     e instanceof HadronException.NotFound ? WAITING : UNKNOWN,
                     false);
         }
+    }
+
+    /** Takes the group that remembers the redrives, or null if there is none. */
+    static LetterStates from(Call call, LetterOwner owner, @Nullable GroupInfo group) {
+        if (group == null || !group.stream().equals(owner.deadLetter())) {
+            return new LetterStates(call, owner, Map.of(), WAITING, false);
+        }
+        return new LetterStates(
+                call,
+                owner,
+                group.partitions().stream()
+                        .collect(Collectors.toMap(GroupInfo.Partition::index, part -> part)),
+                UNKNOWN,
+                group.paused());
+    }
+
+    /** Returns the number of a partition's records that no redrive has finished, or more. */
+    long unfinished(PartitionOffsets offsets) {
+        GroupInfo.Partition part = partitions.get(offsets.partition());
+        return part == null ? offsets.records() : part.lag();
+    }
+
+    /** Tells whether only the node knows the state of a letter. */
+    boolean needsQuestion(Letter letter) {
+        GroupInfo.Partition part = partitions.get(letter.partition());
+        return part != null
+                && letter.offset() < part.offsets().head()
+                && letter.offset() >= firstWaiting(letter.partition());
     }
 
     /** Returns the offset below which no letter waits. */

@@ -47,6 +47,7 @@ final class Redriving {
     private final RedriveOrder order;
     private final Allowance allowance;
     private final RedriveProgress progress;
+    private final PurgeMarks purged;
     private final PassedLetters passed;
     private final LetterSender sender;
     private final List<String> sentLetters = new ArrayList<>();
@@ -69,6 +70,7 @@ final class Redriving {
         this.order = order;
         this.allowance = allowance;
         this.progress = new RedriveProgress(call, owner, order);
+        this.purged = PurgeMarks.ask(call, owner);
         this.passed = new PassedLetters(progress);
         this.sender = new LetterSender(call, owner, order, allowance, sentBefore);
     }
@@ -232,9 +234,9 @@ final class Redriving {
                 if (room == 0) {
                     offer.close();
                 } else if (progress.meet(Letter.of(letter))
-                        && (!owner.owns(letter) || DeadLetters.hasReason(letter, order.reason()))) {
+                        && (!owns(letter) || DeadLetters.hasReason(letter, order.reason()))) {
                     taken.add(new Taken(offer, offer.take(LEASE)));
-                    room -= owner.owns(letter) ? 1 : 0;
+                    room -= owns(letter) ? 1 : 0;
                 } else {
                     passed.pass(offer);
                 }
@@ -250,6 +252,10 @@ final class Redriving {
         }
     }
 
+    private boolean owns(Message letter) {
+        return owner.owns(letter) && !purged.cover(Letter.of(letter));
+    }
+
     private boolean searched(List<Taken> taken) {
         taken.forEach(one -> one.claim().join());
         long begunNanos = System.nanoTime();
@@ -259,7 +265,7 @@ final class Redriving {
                                 .map(Taken::offer)
                                 .filter(offer -> offer.attempt() > 1)
                                 .map(Offer::content)
-                                .filter(owner::owns)
+                                .filter(this::owns)
                                 .toList());
         progress.searched(System.nanoTime() - begunNanos);
         return complete;
@@ -290,13 +296,13 @@ final class Redriving {
         for (Taken one : taken) {
             Message letter = one.offer().content();
             Claim claim = one.claim().join();
-            if (!owner.owns(letter) && !order.letters().isEmpty()) {
+            if (!owns(letter) && !order.letters().isEmpty()) {
                 keep(letter, claim, "it is not a letter of " + owner.fullName());
                 continue;
             }
             try {
                 CompletableFuture<?> receipt =
-                        owner.owns(letter) ? sender.send(letter, one.offer().attempt()) : null;
+                        owns(letter) ? sender.send(letter, one.offer().attempt()) : null;
                 if (receipt == null) {
                     remembered.add(finish(letter, claim));
                 } else {

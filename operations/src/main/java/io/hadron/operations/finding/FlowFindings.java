@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -59,9 +58,11 @@ final class FlowFindings {
                                                         + " cannot write its dead letters: "
                                                         + problem)
                                         .advise(
-                                                "Check the stream "
-                                                        + group.deadLetter()
-                                                        + "; the letters wait for it.",
+                                                group.deadLetter().isEmpty()
+                                                        ? "Remove that cause; the letters wait."
+                                                        : "Check the stream "
+                                                                + group.deadLetter()
+                                                                + "; the letters wait for it.",
                                                 describe)));
         if (group.paused() || group.mirror()) {
             return;
@@ -90,22 +91,26 @@ final class FlowFindings {
     }
 
     private static void addRejected(List<Finding> found, GroupInfo group, String name) {
-        // The group may have had a dead-letter stream earlier.
+        // The group may have had a dead-letter stream earlier, or its first letter may be under way.
         long skipped =
                 group.partitions().stream()
-                        .map(GroupInfo.Partition::totals)
-                        .mapToLong(totals -> Math.max(0, totals.rejected() - totals.deadLettered()))
+                        .mapToLong(part ->
+                                Math.max(
+                                        0,
+                                        part.totals().rejected()
+                                                - part.totals().deadLettered()
+                                                - part.counts().deadLettering()))
                         .sum();
         if (skipped > 0 && group.deadLetter().isEmpty()) {
             found.add(
                     Kind.SKIPPED_RECORDS
                             .at(
                                     "Group/" + name,
-                                    "The group %s has skipped %s, because it has no dead-letter stream."
+                                    "The group %s has skipped %s, and has kept no dead letter."
                                             .formatted(
                                                     name, Plural.of(skipped, "rejected message")))
                             .advise(
-                                    "Give the group a deadLetter stream to keep future ones. Only a seek delivers the skipped messages again.",
+                                    "Without deadLetter: none, it keeps future ones from feature level 20 on. Only a seek delivers the skipped messages again.",
                                     "hadron group describe " + name)
                             .withCount(skipped));
         }
@@ -139,13 +144,8 @@ final class FlowFindings {
                                 key.offset()));
     }
 
-    /**
-     * Takes the rows of {@code dlq list}. Offsets do not tell the owners on a shared stream apart.
-     */
+    /** Takes the rows of {@code dlq list}. A group's totals may refute an upper bound. */
     static List<Finding> ofLetters(List<DeadLetterQueue> rows, List<GroupInfo> groups) {
-        Map<String, Long> owners =
-                rows.stream()
-                        .collect(Collectors.groupingBy(row -> row.stream(), Collectors.counting()));
         Set<String> withoutLetters =
                 groups.stream()
                         .filter(group ->
@@ -162,9 +162,8 @@ final class FlowFindings {
             String name = row.namespace() + "/" + row.owner();
             String object = (pipeline ? "Pipeline/" : "Group/") + name;
             String stream = row.stream();
-            boolean shared = owners.getOrDefault(stream, 0L) > 1;
             long count = row.toRedrive();
-            if (count > 0 && !(shared && withoutLetters.contains(object))) {
+            if (count > 0 && !(row.upperBound() && withoutLetters.contains(object))) {
                 found.add(
                         Kind.DEAD_LETTERS
                                 .at(
@@ -174,7 +173,7 @@ final class FlowFindings {
                                                 + " "
                                                 + name
                                                 + " has "
-                                                + (shared ? "up to " : "")
+                                                + (row.upperBound() ? "up to " : "")
                                                 + Plural.of(count, "new dead letter")
                                                 + ".")
                                 .advise(

@@ -117,31 +117,43 @@ final class MirrorDocuments {
     }
 
     /**
-     * The source creates the group of a redrive at its first use, which may come after this
-     * command.
+     * The source creates the groups of a redrive and of a purge at their first use, which may come
+     * after this command. A purge needs its group only on a shared stream.
      */
     void addRedriveMarks() {
+        Map<ObjectRef, Integer> owners = new HashMap<>();
+        for (ObjectRef ref : source.keySet()) {
+            if (ref.kind().equals("Group") || ref.kind().equals("Pipeline")) {
+                owners.merge(stream(ref, read(source, ref).deadLetter()), 1, Integer::sum);
+            }
+        }
         for (var owner : List.copyOf(documents.entrySet())) {
             ObjectRef ref = owner.getKey();
             ObjectRef letters = stream(ref, owner.getValue().deadLetter());
-            ObjectRef marks =
-                    new ObjectRef(
-                            "Group",
-                            ref.namespace(),
-                            isWorkflow(ref)
-                                    ? RedriveMarks.ofPipeline(ref.name())
-                                    : RedriveMarks.ofGroup(ref.name()));
-            if (source.containsKey(letters)
-                    && documents.containsKey(letters)
-                    && !documents.containsKey(marks)
-                    && (!local.containsKey(marks) || order.allowDataLoss() || follows(marks))) {
-                adopt(
-                        marks,
-                        given(marks)
-                                .spec()
-                                .with(GroupFields.STREAM, new ObjectName(letters.name()))
-                                .with(GroupFields.MIRROR, true));
+            if (!source.containsKey(letters) || !documents.containsKey(letters)) {
+                continue;
             }
+            addMarks(
+                    isWorkflow(ref)
+                            ? RedriveMarks.ofPipeline(ref.name())
+                            : RedriveMarks.ofGroup(ref.name()),
+                    letters);
+            if (owners.getOrDefault(letters, 0) > 1) {
+                addMarks(RedriveMarks.ofPurges(isWorkflow(ref), ref.name()), letters);
+            }
+        }
+    }
+
+    private void addMarks(String name, ObjectRef letters) {
+        ObjectRef marks = new ObjectRef("Group", letters.namespace(), name);
+        if (!documents.containsKey(marks)
+                && (!local.containsKey(marks) || order.allowDataLoss() || follows(marks))) {
+            adopt(
+                    marks,
+                    given(marks)
+                            .spec()
+                            .with(GroupFields.STREAM, new ObjectName(letters.name()))
+                            .with(GroupFields.MIRROR, true));
         }
     }
 
@@ -210,6 +222,9 @@ final class MirrorDocuments {
         }
         ObjectRef letters = stream(group, spec.text(GroupFields.DEAD_LETTER));
         if (!source.containsKey(letters)) {
+            if (letters.name().equals(GroupFields.NO_LETTERS.value())) {
+                return;
+            }
             addPlain(letters);
             notes.add(
                     "The dead letters of "

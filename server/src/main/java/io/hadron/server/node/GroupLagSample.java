@@ -7,6 +7,7 @@ import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.RedriveMarks;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.server.api.kafkagroup.KafkaGroupHost;
 import io.hadron.server.metrics.GroupLag;
@@ -86,7 +87,9 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
      */
     static boolean isRedrive(MetadataView view, GroupInfo group) {
         String name = group.name().name().value();
-
+        if (RedriveMarks.isOfPurges(name)) {
+            return true;
+        }
         return name.startsWith(REDRIVE)
                 && view.groups().stream()
                         .anyMatch(of ->

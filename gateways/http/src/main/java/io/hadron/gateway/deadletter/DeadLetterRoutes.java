@@ -118,10 +118,10 @@ public final class DeadLetterRoutes {
                         .command("dlq redrive")
                         .params(PIPELINE, LETTER, REASON, TO, ALL_GROUPS, SENT, CURSOR)
                         .answers(RedriveResult.class, this::redrive),
-                Route.post(LETTERS + "/purge", "Delete all records of the dead-letter stream.")
+                Route.post(LETTERS + "/purge", "Delete the dead letters of a group or pipeline.")
                         .command("dlq purge")
                         .params(PIPELINE)
-                        .answers(PurgeResult.class, DeadLetterRoutes::purge));
+                        .answers(PurgeResult.class, this::purge));
     }
 
     private HttpAnswer<List<DeadLetterQueue>> list(Request request) throws InterruptedException {
@@ -233,8 +233,12 @@ public final class DeadLetterRoutes {
         return stream.namespace() + "/" + stream.name();
     }
 
-    private static HttpAnswer<PurgeResult> purge(Request request) {
-        return HttpAnswer.json(DeadLetterOperations.purge(request, owner(request), _ -> {}));
+    private HttpAnswer<PurgeResult> purge(Request request) {
+        try (ReadBuffers memory = new ReadBuffers(budget.open(request.exchange().team()))) {
+            Allowance allowance = new Allowance(Deadline.after(request.timeout()), memory);
+            return HttpAnswer.json(
+                    DeadLetterOperations.purge(request, owner(request), allowance, _ -> {}));
+        }
     }
 
     private static LetterOwner owner(Request request) {

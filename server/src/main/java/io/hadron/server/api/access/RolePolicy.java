@@ -52,6 +52,10 @@ public final class RolePolicy implements Policy {
         if (ofOwner != null) {
             return meets(caller, ofOwner);
         }
+        Needs ofPurger = LetterNeeds.ofPurges(view, right, target);
+        if (ofPurger != null && meets(caller, ofPurger)) {
+            return true;
+        }
         Identity who = caller.identity();
         return switch (who.kind()) {
             case ANONYMOUS -> false;
