@@ -16,7 +16,8 @@ public record Allowance(Deadline deadline, ReadMemory memory) {
     }
 
     ReaderBuilder reader(HadronClient client, String stream) {
-        ReaderBuilder reader = client.reader(stream);
+        // Earlier redrives, and the originals of their letters, are for one addressee.
+        ReaderBuilder reader = client.reader(stream).withAddressed(true);
         return memory instanceof OwnHeap
                 ? reader
                 : reader.bufferBytes(READ_AHEAD_BYTES).memory(memory);

@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Redrives the letters of a pipeline by reopening their instances. A letter that is published again
- * starts a new instance, whose stages repeat their work under new idempotency keys.
+ * starts a new instance, whose stages all run again.
  */
 final class InstanceReopener {
     private static final Pattern INSTANCE =
             Pattern.compile(".*/([0-9]{1,9}/[0-9]{1,18})(?:#([0-9]{1,9}))?");
-    static final String NEW_KEYS = "runs all stages again with new idempotency keys";
+    static final String NEW_KEYS =
+            "runs all stages again (with new idempotency keys if the letter is from below feature level 20)";
 
     private final Call call;
     private final LetterOwner owner;

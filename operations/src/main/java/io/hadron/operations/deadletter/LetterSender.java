@@ -8,6 +8,7 @@ import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.Receipt;
 import io.hadron.client.admin.StreamMetadata;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.operations.Call;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Compression;
@@ -39,6 +40,7 @@ final class LetterSender implements AutoCloseable {
     private final LetterOwner owner;
     private final @Nullable String target;
     private final RedriveAudience audience;
+    private final RedrivenWork work;
     private final Originals originals;
     private final SentBefore sentBefore;
     private final InstanceReopener reopener;
@@ -60,6 +62,7 @@ final class LetterSender implements AutoCloseable {
         this.owner = owner;
         this.target = order.target();
         this.audience = new RedriveAudience(call, owner, order.allGroups());
+        this.work = new RedrivenWork(call, audience::level);
         this.originals = new Originals(call.client(), allowance);
         this.allowance = allowance;
         this.reopener = new InstanceReopener(call, owner);
@@ -154,13 +157,15 @@ final class LetterSender implements AutoCloseable {
             String reader =
                     audience.readerIn(stream, found.stream().anyMatch(StreamMetadata::compacted));
             pipelines.warn(whole, reader != null);
+            // A pipeline lets a repeated trigger pass only if it is the record's addressee.
+            boolean repeats = reader == null && audience.level() >= FeatureLevel.SAFE_DEFAULTS;
             Publisher publisher = publishers.computeIfAbsent(stream, call.client()::publisher);
             CompletableFuture<Receipt> receipt =
                     publishFitting(
                             publisher,
                             letter,
                             addressed(
-                                    pipelines.withFreshId(event(letter, whole), letter, whole),
+                                    pipelines.withFreshId(event(letter, whole), letter, whole, repeats),
                                     whole,
                                     stream,
                                     reader));
@@ -178,8 +183,9 @@ final class LetterSender implements AutoCloseable {
     /** An original that fills a limit of its stream has no room for Hadron's own headers. */
     private CompletableFuture<Receipt> publishFitting(
             Publisher publisher, Message letter, Event marked) {
-        if (marked.headers().size() <= MAX_HEADERS) {
-            CompletableFuture<Receipt> receipt = publisher.publishAsync(marked);
+        Event identified = work.keep(marked, letter, publisher.stream());
+        if (identified.headers().size() <= MAX_HEADERS) {
+            CompletableFuture<Receipt> receipt = publisher.publishAsync(identified);
             if (!isTooLarge(receipt)) {
                 return receipt;
             }
@@ -205,7 +211,7 @@ final class LetterSender implements AutoCloseable {
                     nameOf(letter)
                             + " has no room for the header "
                             + DeadLetters.REDRIVEN_FROM
-                            + ", and is sent without it"
+                            + ", and is sent without it and with a new work id"
                             + (addressed == marked
                                     ? ""
                                     : ", to all groups of " + publisher.stream()));
@@ -226,11 +232,12 @@ final class LetterSender implements AutoCloseable {
                                                 stream,
                                                 PublisherOptions.defaults()
                                                         .withCompression(Compression.ZSTD)));
-        // The client looks for this header at the end.
+        // The client looks for this header at the end, where only the work id may follow.
+        Event named =
+                event.withoutHeader(DeadLetters.REDRIVEN_FROM)
+                        .header(DeadLetters.REDRIVEN_FROM, nameOf(letter));
         CompletableFuture<Receipt> receipt =
-                compressing.publishAsync(
-                        event.withoutHeader(DeadLetters.REDRIVEN_FROM)
-                                .header(DeadLetters.REDRIVEN_FROM, nameOf(letter)));
+                compressing.publishAsync(work.keep(named, letter, usual.stream()));
         var _ = receipt.handle((_, _) -> true).join();
         return receipt;
     }

@@ -33,27 +33,15 @@ final class RedriveAudience {
      * @throws HadronException if other groups would repeat their work
      */
     @Nullable String readerIn(String stream, boolean compacted) {
-        if (told.add(stream)) {
+        // In a compacted stream the letter replaces a record, which every group must see.
+        boolean forAll = allGroups || compacted || !stream.equals(owner.source());
+        if ((forAll || level() < FeatureLevel.SAFE_DEFAULTS) && told.add(stream)) {
             warnOfKafkaGroups(stream);
         }
-        // In a compacted stream the letter replaces a record, which every group must see.
-        if (allGroups || compacted || !stream.equals(owner.source())) {
+        if (forAll) {
             return null;
         }
-        if (level < 0) {
-            level =
-                    call
-                            .admin()
-                            .get(
-                                    owner.pipeline() ? "Pipeline" : "Group",
-                                    owner.namespace(),
-                                    owner.name())
-                            .stream()
-                            .mapToInt(info -> WorkerFacts.of(info).featureLevel())
-                            .max()
-                            .orElse(0);
-        }
-        if (level >= FeatureLevel.HANDLERS) {
+        if (level() >= FeatureLevel.HANDLERS) {
             return (owner.pipeline() ? "Pipeline/" : "Group/") + owner.name();
         }
         if (hasOthers()) {
@@ -65,6 +53,19 @@ final class RedriveAudience {
                             + "; run hadron cluster upgrade, or accept that with --all-groups");
         }
         return null;
+    }
+
+    /** Returns the cluster's feature level. */
+    int level() {
+        if (level < 0) {
+            String kind = owner.pipeline() ? "Pipeline" : "Group";
+            level =
+                    call.admin().get(kind, owner.namespace(), owner.name()).stream()
+                            .mapToInt(info -> WorkerFacts.of(info).featureLevel())
+                            .max()
+                            .orElse(0);
+        }
+        return level;
     }
 
     /** Tells whether the caller sees further groups, pipelines or sinks of the owner's stream. */

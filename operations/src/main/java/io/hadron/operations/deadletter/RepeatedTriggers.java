@@ -4,11 +4,14 @@ import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.core.fields.PipelineFields;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.TypePattern;
 import io.hadron.ddl.SpecView;
 import io.hadron.operations.Call;
 import io.hadron.operations.DocumentViews;
+import io.hadron.operations.work.WorkerFacts;
 import io.hadron.proto.batch.ReservedHeaders;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,7 +24,9 @@ final class RepeatedTriggers {
     private final Call call;
     private final LetterOwner owner;
     private final Map<String, SpecView> untold = new TreeMap<>();
+    private final boolean ownerReads;
     private final boolean ownerKnowsIds;
+    private int level;
 
     RepeatedTriggers(Call call, LetterOwner owner, String stream) {
         this.call = call;
@@ -30,11 +35,13 @@ final class RepeatedTriggers {
         for (ObjectInfo pipeline :
                 call.admin().get("Pipeline", full.substring(0, full.indexOf('/')), "")) {
             LetterOwner reader = LetterOwner.of(pipeline);
+            level = WorkerFacts.of(pipeline).featureLevel();
             if (reader.source().equals(full)) {
                 untold.put(reader.fullName(), DocumentViews.of(pipeline).spec());
             }
         }
         SpecView own = owner.pipeline() ? untold.get(owner.fullName()) : null;
+        this.ownerReads = own != null;
         this.ownerKnowsIds = own != null && isUnique(own);
     }
 
@@ -63,16 +70,24 @@ final class RepeatedTriggers {
 
     private String exception(String pipeline, SpecView spec) {
         if (!isUnique(spec)) {
-            return "";
+            boolean drops =
+                    !pipeline.equals(owner.fullName())
+                            && level >= FeatureLevel.SAFE_DEFAULTS
+                            && !spec.is(PipelineFields.DEDUPE, Duration.ZERO);
+            return drops ? ", unless it takes them for duplicates" : "";
         }
         return ownerKnowsIds && pipeline.equals(owner.fullName())
                 ? ". They get new ids, but one whose key has an open instance starts nothing"
                 : ", unless it takes them for duplicates";
     }
 
-    /** A pipeline with {@code unique} would drop its own letter as a repeated trigger. */
-    Event withFreshId(Event event, Message letter, Message whole) {
-        return ownerKnowsIds && whole.id() != null
+    /**
+     * A pipeline with {@code unique} would drop its own letter as a repeated trigger.
+     *
+     * @param repeats whether every pipeline would
+     */
+    Event withFreshId(Event event, Message letter, Message whole, boolean repeats) {
+        return (ownerKnowsIds || (ownerReads && repeats)) && whole.id() != null
                 ? event.withoutHeader(ReservedHeaders.ID)
                         .header(ReservedHeaders.ID, whole.id() + "+" + LetterSender.nameOf(letter))
                 : event;
