@@ -32,6 +32,7 @@ final class GroupDriver implements LogMachine {
     final GroupParticipant participant;
     final DeliveryPump pump;
     final GroupLimits limits;
+    final AddedGroups added;
 
     private final StoredGroups stored = new StoredGroups();
     private final ConsumerJournal journal;
@@ -75,6 +76,7 @@ final class GroupDriver implements LogMachine {
                 new ChannelTable(
                         leader, log, partition, directory, services.traffic(), this::deserted);
         this.limits = new GroupLimits(leader, partition, log, channels);
+        this.added = new AddedGroups(leader, partition, log);
         this.pump =
                 new DeliveryPump(
                         leader,
@@ -190,11 +192,11 @@ final class GroupDriver implements LogMachine {
                 partition,
                 machine().groups(),
                 input -> {
-                    // The lookup of a start offset takes time; meanwhile the group may have been
-                    // deleted.
-                    if (!(input instanceof ConsumerInput.GroupConfigured group)
-                            || directory.exists(group.group())) {
+                    if (!(input instanceof ConsumerInput.GroupConfigured group)) {
                         leader.step(input);
+                    } else if (directory.exists(group.group())) {
+                        // It may have been deleted during the lookup of its start offset.
+                        added.configure(group);
                     }
                 });
     }
@@ -239,6 +241,7 @@ final class GroupDriver implements LogMachine {
         oldestWritten.clear();
         pump.clear();
         limits.end();
+        added.end();
         channels.failAll(why);
     }
 

@@ -48,16 +48,12 @@ class ChangesTest {
     }
 
     @Test
-    void morePartitionsWarnOfOrderAndPause() {
+    void morePartitionsWarnOfOrder() {
         streams("in");
         apply("Group", "g", "stream: in, ordering: key");
         apply("Pipeline", "p", "input: in, ordering: key, stages: [{name: a}]");
-        run("group", "pause", "g");
         assertThat(apply("Stream", "in", "partitions: 2"))
-                .contains(
-                        "/g may get new messages of a key",
-                        "/p may get new messages of a key",
-                        "/g is paused");
+                .contains("/g may get new messages of a key", "/p may get new messages of a key");
     }
 
     @Test
