@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline.decide;
 
 import io.hadron.core.machine.MachineClock;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.pipeline.decide.PipelineOutcome.Refusal;
 import io.hadron.core.pipeline.decide.PipelineOutcome.Unfit;
 import io.hadron.core.pipeline.model.CallAddress;
@@ -8,7 +9,6 @@ import io.hadron.core.pipeline.model.InstancePhase;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineEntry.Ordered;
 import io.hadron.core.pipeline.model.PipelineEntry.PauseChanged;
-import io.hadron.core.pipeline.state.CallApplier;
 import io.hadron.core.pipeline.state.OpenLogRecord;
 import io.hadron.core.pipeline.state.OrderApplier;
 import io.hadron.core.pipeline.state.PackedInstance;
@@ -105,13 +105,21 @@ record OrderDecider(
                             + caller.offset()
                             + " has been told of the failure, and may have gone on. Retry or redrive the first caller instead, which starts a new child");
         }
-        if ((order == Order.RETRY || order == Order.RETRY_LATEST)
-                && instance.tasks().stream()
-                        .filter(task ->
-                                task.state() == StageRun.State.PARKED
-                                        && stage.orElse(task.stage()) == task.stage())
-                        .allMatch(task -> !task.hasResult() && task.childRenewals().isUnknown())) {
-            return new Unfit(CallApplier.NO_SAFE_KEYS);
+        if (order == Order.RETRY || order == Order.RETRY_LATEST) {
+            List<StageRun> parked =
+                    instance.tasks().stream()
+                            .filter(task ->
+                                    task.state() == StageRun.State.PARKED
+                                            && stage.orElse(task.stage()) == task.stage())
+                            .toList();
+            if (!parked.isEmpty()
+                    && parked.stream()
+                            .allMatch(
+                                    task ->
+                                            !task.hasResult()
+                                                    && task.childRenewals().isUnknown())) {
+                return CallRepetition.ofRetry(pipeline, parked.getFirst());
+            }
         }
         if (order.takesEnded()) {
             long keyCheck = instance.flow() == null ? 0 : instance.flow().keyCheck;
@@ -119,10 +127,15 @@ record OrderDecider(
                     && pipeline.keys.isOpen(instance.keyHash, keyCheck)) {
                 return new Unfit("another instance of its key is open");
             }
+            PipelineSpec newest =
+                    caller != null && pipeline.rules().guessesNoUndoing()
+                            ? pipeline.graph().spec()
+                            : null;
             String misfit =
                     stage.isEmpty()
                             ? null
-                            : new RerunCheck(instance, instance.graph()).misfit(stage.getAsInt());
+                            : new RerunCheck(instance, instance.graph(), newest)
+                                    .misfit(stage.getAsInt());
             if (misfit != null) {
                 return new Unfit(misfit);
             }

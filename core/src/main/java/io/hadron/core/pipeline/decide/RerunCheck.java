@@ -1,5 +1,8 @@
 package io.hadron.core.pipeline.decide;
 
+import io.hadron.core.model.PipelineSpec;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.model.UndoneStages;
 import io.hadron.core.pipeline.model.WorkflowGraph;
 import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.RevisionGraph;
@@ -9,10 +12,20 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checks from which stages an ended instance may run again. */
-record RerunCheck(PipelineInstance instance, RevisionGraph graph) {
+/**
+ * Checks from which stages an ended instance may run again.
+ *
+ * @param newest null = the edges may stand in for {@code undoes}. A child's compensations must have
+ *     that field, at least in this revision
+ */
+record RerunCheck(PipelineInstance instance, RevisionGraph graph, @Nullable PipelineSpec newest) {
     /** Returns why a rerun from the stage is refused, with advice; or null. */
     @Nullable String misfit(int stage) {
+        String undeclared = undeclared(stage);
+        if (undeclared != null) {
+            return "the compensation %1$s lacks 'undoes', so a rerun could skip work that it has undone. Name the stages that %1$s undoes, or write 'undoes: []' if it undoes nothing, apply the document, and repeat the rerun"
+                    .formatted(undeclared);
+        }
         String reason = obstacle(stage);
         if (reason == null) {
             return null;
@@ -23,6 +36,38 @@ record RerunCheck(PipelineInstance instance, RevisionGraph graph) {
             }
         }
         return reason + "; rerun all stages";
+    }
+
+    /** Returns a compensation that may have undone work which the rerun would keep; or null. */
+    private @Nullable String undeclared(int stage) {
+        if (newest == null || graph.flow.recovering.get(stage)) {
+            return null;
+        }
+        UndoneStages rule = new UndoneStages(graph.spec(), graph.flow);
+        BitSet anew = graph.from(stage);
+        if (graph.flow.order.stream()
+                .noneMatch(work -> rule.isWork(work) && hasDoneTask(work) && !anew.get(work))) {
+            return null;
+        }
+        for (int each : graph.flow.order) {
+            if (rule.isUndeclared(each) && hasDoneTask(each) && declared(each) == null) {
+                return graph.stage(each).name();
+            }
+        }
+        return null;
+    }
+
+    /** Returns {@code undoes} of a compensation, which only the newest revision may have. */
+    private @Nullable List<String> declared(int compensation) {
+        StageSpec own = graph.stage(compensation);
+        PipelineSpec later = newest;
+        if (own.undoes() != null || later == null || later.stageIndex(own.name()) < 0) {
+            return own.undoes();
+        }
+        List<String> added = later.stages().get(later.stageIndex(own.name())).undoes();
+        return added != null && added.stream().allMatch(name -> graph.spec().stageIndex(name) >= 0)
+                ? added
+                : null;
     }
 
     private @Nullable String obstacle(int stage) {
@@ -73,7 +118,7 @@ record RerunCheck(PipelineInstance instance, RevisionGraph graph) {
     }
 
     private List<Integer> undoneBy(StageRun compensation) {
-        List<String> declared = compensation.spec().undoes();
+        List<String> declared = declared(compensation.stage());
         return declared != null
                 ? declared.stream().map(graph.spec()::stageIndex).filter(this::hasDoneTask).toList()
                 : graph.flow.node(compensation.stage()).sources().stream()

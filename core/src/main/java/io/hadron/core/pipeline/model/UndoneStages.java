@@ -18,11 +18,34 @@ public record UndoneStages(PipelineSpec spec, WorkflowGraph graph) {
         return !mayUndo(stage)
                 ? List.of()
                 : graph.order.stream()
-                        .filter(work ->
-                                !graph.recovering.get(work)
-                                        && spec.stages().get(work).await() == null)
+                        .filter(this::isWork)
                         .filter(work -> gets(stage, work) || onlyFollows(stage, work))
                         .toList();
+    }
+
+    /**
+     * Returns the stages that a compensation may undo. One without {@code undoes} and without edges
+     * may find any earlier work by the instance's event. No stored state depends on this.
+     */
+    public BitSet atMostBy(int stage) {
+        BitSet work = new BitSet();
+        by(stage).forEach(work::set);
+        if (work.isEmpty() && isUndeclared(stage) && mayUndo(stage)) {
+            spec.past(stage).stream().filter(this::isWork).forEach(work::set);
+        }
+        return work;
+    }
+
+    /** Tells whether a stage is a compensation that does not say what it undoes. */
+    public boolean isUndeclared(int stage) {
+        return graph.recovering.get(stage)
+                && spec.stages().get(stage).await() == null
+                && spec.stages().get(stage).undoes() == null;
+    }
+
+    /** Tells whether a stage is neither a wait nor a compensation. */
+    public boolean isWork(int stage) {
+        return !graph.recovering.get(stage) && spec.stages().get(stage).await() == null;
     }
 
     private boolean mayUndo(int stage) {

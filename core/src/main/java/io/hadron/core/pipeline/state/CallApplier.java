@@ -355,6 +355,7 @@ public final class CallApplier {
                         || (task.is(StageRunFlag.HAD_EFFECT) && task.instance.cancels(task.stage));
         task.set(StageRunFlag.TRIED, doubted);
         task.set(StageRunFlag.HAD_EFFECT, doubted);
+        task.set(StageRunFlag.NO_GUESS, pipeline.rules.guessesNoUndoing());
         // The task has left its queue, and is no open call while the failure is judged.
         task.state = StageRun.State.PENDING;
         pipeline.failures.giveUp(task, entry.atMs(), entry.reason());

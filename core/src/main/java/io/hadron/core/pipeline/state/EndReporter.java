@@ -279,7 +279,7 @@ record EndReporter(PartitionPipeline pipeline) {
                                 ? all
                                 : all.merge(task.childPrefix(), task.childRenewals());
             }
-            BitSet renewed = renewedStages();
+            BitSet renewed = wouldGuess() ? null : renewedStages();
             if (renewed == null) {
                 return KeyRenewals.UNKNOWN;
             }
@@ -293,6 +293,19 @@ record EndReporter(PartitionPipeline pipeline) {
                                 child.renewals().count(name, round) + 1);
                     });
             return all.merge("", KeyRenewals.of(counts));
+        }
+
+        /** Tells whether a compensation without {@code undoes} may have undone some work. */
+        private boolean wouldGuess() {
+            UndoneStages rule = new UndoneStages(child.graph.spec(), child.graph.flow);
+            List<Integer> acted =
+                    child.tasks().stream()
+                            .filter(task -> mayHaveEffect(task) || task.child != null)
+                            .map(StageRun::stage)
+                            .toList();
+            return child.graph.rules.guessesNoUndoing()
+                    && acted.stream().anyMatch(rule::isUndeclared)
+                    && acted.stream().anyMatch(rule::isWork);
         }
 
         /**
