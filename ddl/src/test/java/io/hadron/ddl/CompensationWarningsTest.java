@@ -2,7 +2,6 @@ package io.hadron.ddl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hadron.core.cluster.planner.Warning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,17 +33,15 @@ class CompensationWarningsTest {
                 .replace(" LETTERS", "\n  deadLetter: dead");
     }
 
-    /** Leaves out the warning of unknown outcomes, which has its own table. */
-    private static List<Warning> warnings(String document) {
-        return allWarnings(document).stream()
-                .filter(warning -> !warning.advice().contains("onUnknown"))
-                .toList();
-    }
-
-    private static List<Warning> allWarnings(String document) {
+    /** Returns each hazard as {@code refused LINE TEXT} or {@code warned LINE TEXT}. */
+    private static List<String> hazards(String document) {
         DdlResult parsed = DdlParser.parse(List.of(new SourceFile("f", document.replace("!", ""))));
-        assertThat(parsed.lint()).as(document).isEmpty();
-        return parsed.warnings();
+        assertThat(parsed.problems()).as(document).isEmpty();
+        return Stream.concat(
+                        parsed.lint().stream().map(it -> "refused " + it.place().line() + " " + it),
+                        parsed.warnings().stream()
+                                .map(it -> "warned " + it.place().line() + " " + it.text()))
+                .toList();
     }
 
     @ParameterizedTest
@@ -53,40 +50,43 @@ class CompensationWarningsTest {
             quoteCharacter = '"',
             textBlock =
                     """
-                    PAID / bill; after: [ship] / refund; !onFailure: [bill«→, ship»]; UNDO LETTERS | as a dead letter, and refund does not undo charge: bill is only stopped
-                    PAID / bill; after: [ship] / refund; !onFailure: [bill«→, ship»]; UNDO / sorry; onFailure: [ship] | ends after sorry
-                    PAID / bill; after: [ship] / refund; !onFailure: [ship«→, bill»]; UNDO LETTERS | add bill to 'onFailure' of refund
-                    PAID / mail; after: [ship] / refund; !onFailure: [ship]; UNDO«→ / keep; onFailure: [mail]; UNDO» LETTERS | give mail an onFailure stage with dependencies: [charge.o]
-                    PAID / mail / refund; !onFailure: [ship«→, mail»]; uses: [charge.o] LETTERS | if mail is given up
-                    PAID / mail / refund; !onFailure: [ship«→, mail»]; after: [charge] LETTERS | if mail is given up
-                    PAID / mail; after: [ship, refund] / refund; !onFailure: [ship]; UNDO«→ / h; onFailure: [mail]; UNDO» LETTERS | charge; give mail an onFailure stage
-                    PAID / w; after: [ship]; WAIT / late; onFailure: [w] / refund; !onFailure: [ship«→, w»]; UNDO | if w is given up
-                    PAID / w; after: [ship]; BRANCH / call; dependencies: [w.timeout] / refund; !onFailure: [ship«→, call»]; UNDO LETTERS | if call is given up
-                    charge; ONE / w; WAIT / remind; onFailure: [w]; ONE / again; dependencies: [remind.o]; WAIT / ship; after: [again] / refund; !onFailure: [ship«→, again»]; UNDO LETTERS | if again is given up
-                    a; MANY / pick; each: a.o; ONE / ship; after: [pick] / back; !onFailure: [ship«→, pick»]; each: pick.o LETTERS | back does not undo pick
-                    charge; MAYBE / ship; after: [charge] / refund; onFailure: [ship]; !dependencies: [charge.o«, →]; uses: [»charge.x] | move charge.x from 'dependencies' to 'uses'
-                    charge; MAYBE / ship / refund; onFailure: [ship]; !dependencies: [charge.o«, →]; uses: [»charge.x] / sorry; onFailure: [ship]; UNDO | refund is skipped if charge.x is absent
-                    charge; MAYBE / wrap; dependencies: [charge.x]; ONE / ship / refund; onFailure: [ship]; !dependencies: [charge.o«, →]; uses: [»wrap.o] | if wrap.o is absent
-                    PAID / w; BRANCH / refund; onFailure: [ship]; !dependencies: [charge.o«, →]; uses: [»w.event] | if w.event is absent
-                    PAID / back; onFailure: [ship]; MAYBE / refund; «→onFailure: [ship]; »!dependencies: [charge.o«, →]; uses: [»back.x] | an 'onFailure' of its own
-                    w; «WAIT→BRANCH» / ask; «onFailure: [w]→dependencies: [w.timeout]»; ONE / charge; !dependencies: [ask.o] | give w 'onTimeout: continue'
-                    w; WAIT / free; onFailure: [w]; ONE / tell; «→onFailure: [w]; »!dependencies: [free.o] | give it onFailure: [w]
-                    a; ONE / h; onFailure: [a]; ONE / close; !uses: [a.o«, →] / other; dependencies: [»h.o] | close never gets h.o
-                    w; BRANCH / charge; dependencies: [w.event]; MAYBE / ship / refund; onFailure: [ship]; !dependencies: [charge.o«, →]; uses: [»charge.x] / sorry; onFailure: [ship]; UNDO | if charge.x is absent
-                    PAID / bill; after: [ship] / refund; !onFailure: [bill«→, ship»] LETTERS | if refund undoes charge, add ship
-                    PAID / bill; after: [ship] / back; !onFailure: [bill]«→; after: [ship]» LETTERS | in its 'after'
-                    d; MAYBE / a; dependencies: [d.x]; ONE / b; dependencies: [d.y] / ship; after: [a, b] / ua; !onFailure: [ship«→, b»]; dependencies: [a.o] LETTERS | if b is given up
+                    refused | PAID / bill; after: [ship] / refund; !onFailure: [bill«→, ship»]; UNDO LETTERS | as a dead letter, and refund does not undo charge: bill is only stopped
+                    refused | PAID / bill; after: [ship] / refund; !onFailure: [bill«→, ship»]; UNDO / sorry; onFailure: [ship] | ends after sorry
+                    warned  | PAID / bill; after: [ship] / refund; !onFailure: [ship«→, bill»]; UNDO LETTERS | add bill to 'onFailure' of refund
+                    warned  | PAID / mail; after: [ship] / refund; !onFailure: [ship]; UNDO«→ / keep; onFailure: [mail]; undoes: []» LETTERS | give mail an onFailure stage of its own with 'undoes: []'
+                    warned  | PAID / mail / refund; !onFailure: [ship«→, mail»]; uses: [charge.o] LETTERS | if mail is given up
+                    warned  | PAID / mail / refund; !onFailure: [ship«→, mail»]; after: [charge] LETTERS | if mail is given up
+                    warned  | PAID / mail; after: [ship, refund] / refund; !onFailure: [ship]; UNDO«→ / h; onFailure: [mail]; UNDO» LETTERS | charge; give mail an onFailure stage
+                    refused | PAID / w; after: [ship]; WAIT / late; onFailure: [w] / refund; !onFailure: [ship«→, w»]; UNDO | if w is given up
+                    warned  | PAID / w; after: [ship]; BRANCH / call; dependencies: [w.timeout] / refund; !onFailure: [ship«→, call»]; UNDO LETTERS | if call is given up
+                    refused | charge; ONE / w; WAIT / remind; onFailure: [w]; ONE / again; dependencies: [remind.o]; WAIT / ship; after: [again] / refund; !onFailure: [ship«→, again»]; UNDO LETTERS | if again is given up
+                    refused | a; MANY / pick; each: a.o; ONE / ship; after: [pick] / back; !onFailure: [ship«→, pick»]; each: pick.o LETTERS | back does not undo pick
+                    warned  | charge; MAYBE / ship; after: [charge] / refund; onFailure: [ship]; !dependencies: [charge.o«, →]; uses: [»charge.x] | move charge.x from 'dependencies' to 'uses'
+                    refused | charge; MAYBE / ship / refund; onFailure: [ship]; !dependencies: [charge.o«, →]; uses: [»charge.x] / sorry; onFailure: [ship]; UNDO | refund is skipped if charge.x is absent
+                    refused | charge; MAYBE / wrap; dependencies: [charge.x]; ONE / ship / refund; onFailure: [ship]; !dependencies: [charge.o«, →]; uses: [»wrap.o] | if wrap.o is absent
+                    refused | PAID / w; BRANCH / refund; onFailure: [ship]; !dependencies: [charge.o«, →]; uses: [»w.event] | if w.event is absent
+                    refused | PAID / back; onFailure: [ship]; MAYBE / refund; «→onFailure: [ship]; »!dependencies: [charge.o«, →]; uses: [»back.x] | an 'onFailure' of its own
+                    refused | w; «WAIT→BRANCH» / ask; «onFailure: [w]→dependencies: [w.timeout]»; ONE / charge; !dependencies: [ask.o] | give w 'onTimeout: continue'
+                    refused | w; WAIT / free; onFailure: [w]; ONE / tell; «→onFailure: [w]; »!dependencies: [free.o] | give it onFailure: [w]
+                    warned  | a; ONE / h; onFailure: [a]; ONE / close; !uses: [a.o«, →] / other; dependencies: [»h.o] | close never gets h.o
+                    refused | w; BRANCH / charge; dependencies: [w.event]; MAYBE / ship / refund; onFailure: [ship]; !dependencies: [charge.o«, →]; uses: [»charge.x] / sorry; onFailure: [ship]; UNDO | if charge.x is absent
+                    refused | PAID / bill; after: [ship] / refund; !onFailure: [bill«→, ship»] LETTERS | if refund undoes charge, add ship
+                    refused | PAID / bill; after: [ship] / back; !onFailure: [bill]«→; undoes: []» LETTERS | else give it 'undoes: []'
+                    refused | d; MAYBE / a; dependencies: [d.x]; ONE / b; dependencies: [d.y] / ship; after: [a, b] / ua; !onFailure: [ship«→, b»]; dependencies: [a.o] LETTERS | if b is given up
+                    refused | PAID / bill; after: [ship] / refund; !onFailure: [bill]; UNDO / sorry; onFailure: [ship]«→; undoes: []» | ends after sorry
+                    refused | PAID / bill; after: [ship] / refund; !onFailure: [bill«→, ship»]; UNDO / sorry; onFailure: [ship, bill]; undoes: [] | ends after sorry
+                    refused | charge; MAYBE / ship / coupon; onFailure: [ship]; !dependencies: [charge.o, charge.x] / refund; onFailure: [ship]; UNDO«→; undoes: [charge]» | if refund undoes charge, say so in its 'undoes'
+                    warned  | charge; ONE / w; after: [charge]; WAIT / refund; onFailure: [w]; UNDO; ONE / tell; «→onFailure: [w]; »!dependencies: [refund.o] | give it onFailure: [w]
                     """)
-    void warnsAndTheAdviceEndsTheWarning(String stages, String text) {
+    void theAdviceEndsTheHazard(String verdict, String stages, String text) {
         String document = document(stages.replaceAll(MENDED, "$1"));
         long line = document.substring(0, document.indexOf('!')).lines().count();
-        assertThat(warnings(document))
-                .map(Warning::text)
+        assertThat(hazards(document))
                 .singleElement()
                 .asString()
-                .contains(text)
-                .endsWith("(f:" + line + ")");
-        assertThat(warnings(document(stages.replaceAll(MENDED, "$2")))).isEmpty();
+                .startsWith(verdict + " " + line + " ")
+                .contains(text);
+        assertThat(hazards(document(stages.replaceAll(MENDED, "$2")))).isEmpty();
     }
 
     @ParameterizedTest
@@ -108,24 +108,7 @@ class CompensationWarningsTest {
                 "w; BRANCH / remind; dependencies: [w.timeout]; ONE / close; uses: [w.event, remind.o] / h; onFailure: [close]"
             })
     void aSoundGraphGetsNoWarning(String stages) {
-        assertThat(warnings(document(stages))).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "PAID«→; retry: {onUnknown: park}» / refund; onFailure: [ship]; UNDO",
-                "PAID; retry: {maxAttempts: 2«→, onUnknown: fail»} / refund; onFailure: [ship]",
-                "w; WAIT / ship«→; retry: {onUnknown: park}» / refund; onFailure: [w, ship]",
-                "pick; retry: {onUnknown: park} / ship; after: [pick]«→; retry: {onUnknown: park}» / refund; onFailure: [pick, ship]"
-            })
-    void warnsOfAnUnknownOutcomeUntilTheDocumentChooses(String stages) {
-        assertThat(allWarnings(document(stages.replaceAll(MENDED, "$1"))))
-                .map(Warning::text)
-                .singleElement()
-                .asString()
-                .contains("refund also runs", "give ship 'retry: {onUnknown: park}'");
-        assertThat(allWarnings(document(stages.replaceAll(MENDED, "$2")))).isEmpty();
+        assertThat(hazards(document(stages))).isEmpty();
     }
 
     @Test
@@ -145,7 +128,7 @@ class CompensationWarningsTest {
                         .toList();
         assertThat(documents)
                 .hasSizeGreaterThan(4)
-                .allSatisfy(document -> assertThat(allWarnings(document)).isEmpty());
+                .allSatisfy(document -> assertThat(hazards(document)).isEmpty());
     }
 
     @Test
@@ -155,7 +138,7 @@ class CompensationWarningsTest {
                         .mapToObj(i -> " / s%d; MAYBE; dependencies: [s%d.x]".formatted(i, i - 1))
                         .collect(Collectors.joining());
         assertThat(
-                        warnings(
+                        hazards(
                                 document(
                                         "PAID / refund; onFailure: [ship]; UNDO / s0; MAYBE"
                                                 + stages

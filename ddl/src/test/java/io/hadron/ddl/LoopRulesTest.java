@@ -142,33 +142,34 @@ class LoopRulesTest {
             delimiter = '|',
             textBlock =
                     """
-                    dependencies: [a.o] | repeats a with new idempotency keys
-                    after: [b] | as if nothing was undone
                     dependencies: [a.o]; undoes: [] | ''
                     undoes: [a] | ''
+                    dependencies: [a.o] | u
+                    after: [b] | u
+                    undoes: []; ONE / v; dependencies: [u.o] | v
                     """)
-    void warnsOfAChildWhoseUndoingIsAGuess(String fields, String message) {
+    void refusesAChildWhoseUndoingIsAGuess(String fields, String stage) {
         String child = document("", "a; ONE / b; after: [a] / u; onFailure: [b]; " + fields);
         String caller =
                 "\n---\n{kind: Pipeline, metadata: {name: q}, spec: {input: other, stages: [{name: x, call: p}]}}";
 
-        assertThat(guesses(child)).isEmpty();
-        assertThat(guesses(child + caller))
-                .hasSize(message.isEmpty() ? 0 : 1)
-                .allMatch(text -> text.contains(message));
-    }
-
-    private static List<String> guesses(String documents) {
-        DdlResult result = parse(documents);
-        assertThat(result.lint()).isEmpty();
-        return result.warnings().stream()
-                .filter(it -> it.advice().contains("'undoes'"))
-                .map(it -> it.message())
-                .toList();
+        assertThat(parse(child).lint()).isEmpty();
+        if (stage.isEmpty()) {
+            assertThat(parse(child + caller).lint()).isEmpty();
+        } else {
+            long line = child.substring(0, child.indexOf("name: " + stage)).lines().count();
+            assertThat(parse(child + caller).lint())
+                    .singleElement()
+                    .asString()
+                    .startsWith("f:" + line + ": ")
+                    .contains(
+                            "the compensation " + stage + " of p lacks 'undoes'",
+                            "'undoes: []' means that it undoes nothing");
+        }
     }
 
     @Test
-    void aRenderedDocumentKeepsTheChoicesThatSilenceWarnings() {
+    void aRenderedDocumentKeepsItsChoices() {
         String caller =
                 "\n---\n{kind: Pipeline, metadata: {name: q}, spec: {input: other, stages: [{name: x, call: p}]}}";
         DesiredObject given =
@@ -179,7 +180,7 @@ class LoopRulesTest {
         DdlResult again =
                 parse(DdlRenderer.yaml(given.name(), given.labels(), given.spec()) + caller);
 
-        assertThat(again.problems()).isEmpty();
+        assertThat(again.lint()).isEmpty();
         assertThat(again.documents()).map(DesiredObject::spec).contains(given.spec());
         assertThat(again.warnings()).isEmpty();
     }

@@ -32,15 +32,25 @@ class PipelineHazardsTest {
             "{kind: Pipeline, metadata: {name: p}, spec: {input: in, triggers: [go], stages: [{name: w, await: {types: [ok]}}]}}";
     private static final String SLEEPS = WAITS.replace("types: [ok]", "timeout: 1s");
     private static final String CANCELS = SLEEPS.replace("stages:", "cancelOn: [stop], stages:");
-    private static final String WRITES =
-            "{kind: Pipeline, metadata: {name: q}, spec: {input: in, triggers: [ask], stages: [{name: a, outputs: [{name: o, stream: in}]}]}}";
+    private static final String OTHER = "{kind: Stream, metadata: {name: other}}";
+    private static final String CHILD =
+            "{kind: Pipeline, metadata: {name: c}, spec: {input: other, stages: [{name: a}, {name: b, after: [a]}, {name: u, onFailure: [b]}]}}";
+    private static final String DECLARED = CHILD.replace("[b]}", "[b], undoes: [a]}");
+    private static final String CALLER =
+            "{kind: Pipeline, metadata: {name: p}, spec: {input: in, stages: [{name: x, call: c}]}}";
+    private static final String KEEPS_MONEY =
+            "{kind: Pipeline, metadata: {name: p}, spec: {input: in, deadLetter: other, stages: [{name: a, outputs: [{name: o}]}, {name: b, after: [a]}, {name: c, after: [b]}, {name: u, onFailure: [c], dependencies: [a.o]}]}}";
     private static final ObjectRef READER = ObjectRef.parse("Pipeline/default/p");
-    private static final ObjectRef WRITER = ObjectRef.parse("Pipeline/default/q");
 
     private MetadataState state = MetadataState.genesis();
 
     @BeforeEach
     void start() {
+        startAt(FeatureLevel.NEWEST);
+    }
+
+    private void startAt(int level) {
+        state = MetadataState.genesis();
         var profile =
                 new NodeProfile(
                         "host:7400",
@@ -51,7 +61,7 @@ class PipelineHazardsTest {
         commit(
                 new MetadataCommand.NodeStarted(
                         new UUID(1, 1), new NodeId(1), profile, new UUID(2, 1), 1, 1, 0));
-        commit(new MetadataCommand.RaiseLevel(state.clusterId(), FeatureLevel.NEWEST, 0));
+        commit(new MetadataCommand.RaiseLevel(state.clusterId(), level, 0));
     }
 
     private void commit(MetadataCommand command) {
@@ -127,28 +137,65 @@ class PipelineHazardsTest {
     }
 
     @Test
-    void anOutputToAKeyedInputIsNamedWhicheverPipelineComesLast() {
-        assertThat(parse(WAITS, WRITES).warnings()).hasSize(1);
-        assertThat(parse(SLEEPS, WRITES).warnings()).isEmpty();
-        store(PLAIN, WAITS);
-        assertThat(plan(WRITES).warnings(WRITER))
-                .singleElement()
-                .asString()
-                .contains("a.o goes to the input of " + READER);
-        store(SLEEPS, WRITES);
-        assertThat(plan(WRITES).warnings(WRITER)).isEmpty();
-        assertThat(plan(CANCELS).warnings(READER))
-                .anyMatch(text -> text.contains(WRITER + " writes outputs"));
+    void aChildWithoutUndoesIsRefusedWhicheverDocumentComesLast() {
+        assertRefused(plan(PLAIN, OTHER, CHILD, CALLER).problems(), 5, "u of c lacks 'undoes'");
+        store(PLAIN, OTHER, CHILD);
+        assertRefused(plan(PLAIN, CALLER).problems(), 3, "u of c lacks 'undoes'");
+        assertThat(plan(CALLER, DECLARED).problems()).isEmpty();
+        store(CALLER, DECLARED);
+        assertRefused(plan(PLAIN, CHILD).problems(), 3, "u of c lacks 'undoes'");
     }
 
     @Test
-    void earlyEventsThatOutlastTheRetentionGetAWarning() {
+    void aStoredPairStaysButGetsNoFurtherCallerOrCompensation() {
+        store(PLAIN, OTHER, CHILD, CALLER);
+        assertThat(plan(PLAIN, OTHER, CHILD, CALLER).problems()).isEmpty();
+        assertThat(plan(OTHER).problems()).isEmpty();
+        assertThat(plan(CHILD.replace("name: a", "name: a, timeout: 9s")).problems()).isEmpty();
+        assertThat(plan(CALLER).warnings(READER)).singleElement().asString().contains("'undoes'");
+        assertRefused(plan(CALLER.replace("name: p", "name: q")).problems(), 1, "call in q");
+        assertRefused(
+                plan(CHILD.replace("[b]}", "[b]}, {name: v, onFailure: [b]}")).problems(),
+                1,
+                "v of c lacks 'undoes'");
+    }
+
+    @Test
+    void aRestoreBringsAStoredPairAndAStoredLossBack() {
+        String restored = "}, spec: {mirror: {restore: t}}}";
+        store(PLAIN.replace("}}", restored), OTHER.replace("}}", restored));
+        assertThat(plan(CHILD, CALLER).problems()).isEmpty();
+        assertThat(plan(KEEPS_MONEY).problems()).isEmpty();
+    }
+
+    @Test
+    void aGraphThatEndsWithWorkLeftIsRefusedUnlessItIsStored() {
+        store(PLAIN, OTHER);
+        assertRefused(plan(KEEPS_MONEY).problems(), 1, "u does not undo a");
+        store(KEEPS_MONEY);
+        assertThat(plan(KEEPS_MONEY).problems()).isEmpty();
+        assertThat(plan(KEEPS_MONEY).warnings(READER)).hasSize(1);
+    }
+
+    @Test
+    void belowTheLevelOfSafeDefaultsTheseAreWarnings() {
+        startAt(FeatureLevel.HANDLERS);
+        store(PLAIN, OTHER, CHILD);
+        for (String document : List.of(CALLER, KEEPS_MONEY)) {
+            assertThat(plan(document).problems()).isEmpty();
+            assertThat(plan(document).warnings(READER)).hasSize(1);
+        }
+    }
+
+    @Test
+    void earlyEventsGetAWarningOnlyIfRetentionMayDeleteThem() {
         String early = WAITS.replace("stages:", "earlyEvents: 1h, stages:");
-        assertThat(plan(COMPACTED.replace("compact: true", "time: 59m"), early).warnings(READER))
+        String deletes = COMPACTED.replace("compact: true", "time: 59m, unfinished: delete");
+        assertThat(plan(deletes, early).warnings(READER))
                 .singleElement()
                 .asString()
                 .contains("retention deletes them sooner");
-        assertThat(plan(COMPACTED.replace("compact: true", "time: 1h"), early).warnings(READER))
-                .isEmpty();
+        assertThat(plan(deletes.replace("59m", "1h"), early).warnings(READER)).isEmpty();
+        assertThat(plan(deletes.replace("delete", "keep"), early).warnings(READER)).isEmpty();
     }
 }

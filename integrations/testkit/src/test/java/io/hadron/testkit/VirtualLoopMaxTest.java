@@ -29,7 +29,7 @@ class VirtualLoopMaxTest extends LocalTest {
                    outputs: [{name: again, optional: true}, {name: best, optional: true}, {name: verdict, optional: true}]},
                   {name: close, dependencies: [pay.o, decide.best, decide.verdict]},
                   {name: side, await: {types: [ok], timeout: 9d}},
-                  {name: undo, onFailure: [decide, side], uses: [pay.o, decide.again]}]\
+                  {name: undo, onFailure: [pay, decide, side], uses: [pay.o, decide.again]}]\
                 """
                         .formatted(repeat));
     }

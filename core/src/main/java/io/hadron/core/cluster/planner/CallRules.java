@@ -1,6 +1,5 @@
 package io.hadron.core.cluster.planner;
 
-import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.CallSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectName;
@@ -10,17 +9,13 @@ import io.hadron.core.model.Place;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.QualifiedName;
-import io.hadron.core.model.SchemaObject;
-import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StageSpec.Dependency;
 import io.hadron.core.model.StreamSpec;
-import io.hadron.core.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -39,60 +34,45 @@ record CallRules(
         Function<QualifiedName, @Nullable StreamSpec> streams,
         BiFunction<ObjectRef, String, Place> places,
         List<Problem> problems) {
+    static final String UNDOES_NOTHING = "'undoes: []' means that it undoes nothing";
+
     private static final int SMALLEST_RECORD_LIMIT = 4 << 10;
 
     static ObjectRef callee(ObjectRef caller, ObjectName name) {
         return ObjectRef.of(Kind.PIPELINE, caller.qualified().sibling(name));
     }
 
+    static boolean fitsCalls(StreamSpec input) {
+        return input.maxRecordSize().bytes() >= SMALLEST_RECORD_LIMIT;
+    }
+
     /**
-     * Returns the warnings about the open calls from and to a pipeline that is removed. Older
-     * revisions count too.
+     * Returns the compensations that do not say what they undo. The edges cannot tell a refund from
+     * a mail about the same charge, but the keys of a retried call depend on that. The stages must
+     * fit together.
      */
-    static List<String> cutCalls(
-            MetadataView state,
-            PipelineInfo pipeline,
-            Set<ObjectRef> removed,
-            Function<SchemaObject, Backlog> backlogs) {
-        List<String> warnings = new ArrayList<>();
-        backlogs.apply(pipeline)
-                .calls()
-                .forEach((name, count) -> {
-                    ObjectRef callee = callee(pipeline.ref(), new ObjectName(name));
-                    if (!removed.contains(callee)) {
-                        warnings.add(
-                                Plural.of(count, "open child", "open children")
-                                        + " in "
-                                        + callee
-                                        + " will go on without a caller. To stop them, first cancel the"
-                                        + " instances in: hadron pipeline instances "
-                                        + pipeline.name()
-                                        + " --open");
-                    }
-                });
-        for (PipelineInfo caller : state.pipelines()) {
-            boolean mayCall =
-                    caller.meta().revision() > 1
-                            || caller.spec().callees().contains(pipeline.name().name());
-            long count =
-                    mayCall
-                                    && !removed.contains(caller.ref())
-                                    && caller.name().namespace().equals(pipeline.name().namespace())
-                            ? backlogs.apply(caller)
-                                    .calls()
-                                    .getOrDefault(pipeline.name().name().value(), 0L)
-                            : 0;
-            if (count > 0) {
-                warnings.add(
-                        Plural.of(count, "open call")
-                                + " of "
-                                + caller.ref()
-                                + " will lose "
-                                + (count == 1 ? "its child" : "their children")
-                                + ", whose work may be partly done");
-            }
+    static List<String> withoutUndoes(PipelineSpec child) {
+        return new StageGraph(child)
+                .nodes().stream()
+                        .filter(node -> node.recovering() && node.spec().await() == null)
+                        .filter(node -> node.spec().undoes() == null)
+                        .map(StageGraph.Node::name)
+                        .toList();
+    }
+
+    /** Returns the results of a child by name, as a caller gets them. The stages must fit together. */
+    static Map<String, StageSpec.Output> results(PipelineSpec child) {
+        StageGraph graph = new StageGraph(child);
+        Map<String, StageSpec.Output> results = new TreeMap<>();
+        for (Dependency result : child.end().returns()) {
+            StageGraph.Node giver = graph.node(result.stage());
+            boolean optional =
+                    graph.isOptional(result) || !giver.conditions().isEmpty() || giver.recovering();
+            boolean list = giver.spec().givesList(giver.spec().outputIndex(result.output()));
+            results.put(
+                    result.output(), new StageSpec.Output(result.output(), null, optional, list));
         }
-        return warnings;
+        return results;
     }
 
     void check() {
@@ -188,7 +168,7 @@ record CallRules(
                             + " stream may drop",
                     "give both pipelines inputs of type Standard, without key compaction");
         }
-        if (stream != null && stream.maxRecordSize().bytes() < SMALLEST_RECORD_LIMIT) {
+        if (stream != null && !fitsCalls(stream)) {
             refuse(
                     call,
                     ProblemCode.INVALID_VALUE,

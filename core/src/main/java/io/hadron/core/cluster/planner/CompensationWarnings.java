@@ -7,6 +7,7 @@ import io.hadron.core.model.StageSpec.Dependency;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +15,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the ways in which a pipeline leaves work without its undoing. Its stages must fit together.
+ * A way is harmful if the instance ends. One that parks it is not, since an operator sees that.
  */
 final class CompensationWarnings {
     private static final int MOST = 20;
@@ -53,15 +56,20 @@ final class CompensationWarnings {
         List<Undoing> undoings = Undoing.in(graph);
         for (Rehearsal run : runs) {
             Node failure = run.failure();
-            if (failure != null && warnings.size() <= MOST) {
+            if (failure != null
+                    && warnings.values().stream().filter(Warning::harmful).count() <= MOST) {
                 undoings.forEach(undoing -> check(run, failure, undoing));
                 if (undoings.isEmpty()) {
                     checkUndeclared(run, failure);
                 }
             }
         }
-        graph.nodes().forEach(this::checkUnknownOutcomes);
-        List<Warning> shown = new ArrayList<>(warnings.values().stream().limit(MOST).toList());
+        List<Warning> shown =
+                new ArrayList<>(
+                        warnings.values().stream()
+                                .sorted(Comparator.comparing((Warning each) -> !each.harmful()))
+                                .limit(MOST)
+                                .toList());
         if (warnings.size() > MOST) {
             shown.add(
                     new Warning(
@@ -75,9 +83,11 @@ final class CompensationWarnings {
 
     private void check(Rehearsal run, Node failure, Undoing undoing) {
         List<Node> ran = undoing.compensations().stream().filter(run::hasRun).toList();
-        // Each branch may have a compensation of its own.
+        // Each branch may have a compensation of its own, and 'undoes' leaves no doubt.
         if (ran.stream()
-                .anyMatch(node -> !undoing.work().conditions().containsAll(node.conditions()))) {
+                .anyMatch(node ->
+                        node.spec().undoes() != null
+                                || !undoing.work().conditions().containsAll(node.conditions()))) {
             return;
         }
         List<Node> owing =
@@ -85,7 +95,7 @@ final class CompensationWarnings {
                         .filter(node -> !run.hasRun(node) && undoing.isOwedBy(node, run))
                         .toList();
         List<Node> skipped = owing.stream().filter(node -> isSkipped(run, node)).toList();
-        skipped.forEach(node -> warnOfSkip(run, node, undoing.work()));
+        skipped.forEach(node -> warnOfSkip(run, node, undoing.work(), ran));
         if (ran.isEmpty() && skipped.isEmpty() && !owing.isEmpty()) {
             checkEnd(run, failure, undoing, owing);
         }
@@ -104,7 +114,13 @@ final class CompensationWarnings {
         return due && !run.leftOut(node).isEmpty() && (list == null || run.exists(list));
     }
 
-    private void warnOfSkip(Rehearsal run, Node node, Node work) {
+    private void warnOfSkip(Rehearsal run, Node node, Node work, List<Node> ran) {
+        boolean parks = isWithheld(run, node);
+        String other =
+                ran.isEmpty()
+                        ? ""
+                        : "; or, if %s undoes %s, say so in its 'undoes'"
+                                .formatted(ran.getFirst().name(), work.name());
         for (Dependency absent : run.leftOut(node)) {
             // Without this dependency the stage would be ordinary work, and run for every instance.
             boolean calls = !node.isHandler() && graph.node(absent.stage()).recovering();
@@ -113,14 +129,50 @@ final class CompensationWarnings {
                     "dependencies",
                     absent.toString(),
                     "%s is skipped if %s is absent, although it has to undo %s"
-                            .formatted(node.name(), absent, work.name()),
+                                    .formatted(node.name(), absent, work.name())
+                            + (parks ? ": the instance is then parked" : ""),
                     (calls ? "give " + node.name() + " an 'onFailure' of its own, and " : "")
                             + "move "
                             + absent
-                            + " from 'dependencies' to 'uses'");
+                            + " from 'dependencies' to 'uses'"
+                            + other,
+                    !parks);
         }
     }
 
+    /**
+     * Tells whether the machine parks a skipped compensation, by the rule of {@code
+     * OwedCompensation}. After any other skip, a cancelled instance ends.
+     */
+    private boolean isWithheld(Rehearsal run, Node node) {
+        return node.isHandler()
+                && node.spec().each() == null
+                && run.leftOut(node).stream()
+                        .map(absent -> graph.node(absent.stage()))
+                        .allMatch(giver ->
+                                !giver.recovering()
+                                        && gets(run, node.needs().stream(), giver)
+                                        && !isTakenCareOf(run, giver));
+    }
+
+    private boolean isTakenCareOf(Rehearsal run, Node work) {
+        return graph.nodes().stream()
+                .filter(node -> node.recovering() && run.hasRun(node))
+                .anyMatch(node ->
+                        gets(
+                                run,
+                                Stream.concat(node.needs().stream(), node.spec().uses().stream()),
+                                work));
+    }
+
+    private static boolean gets(Rehearsal run, Stream<Dependency> inputs, Node giver) {
+        return inputs.anyMatch(input -> input.stage().equals(giver.name()) && run.exists(input));
+    }
+
+    /**
+     * A dead letter is harmless if the failure has stopped no stage that the compensation guards:
+     * the work then stands rightly, or goes on after a redrive.
+     */
     private void checkEnd(Rehearsal run, Node failure, Undoing undoing, List<Node> owing) {
         String end = end(run, failure);
         BitSet guarded = new BitSet();
@@ -134,6 +186,7 @@ final class CompensationWarnings {
                                         && (run.isDone(node) || !node.recovering()));
         if (end == null
                 || goesOn
+                || isMeant(run, failure, guarded)
                 || (stopped.isEmpty() && areAlternatives(failure, undoing.work()))) {
             return;
         }
@@ -144,7 +197,10 @@ final class CompensationWarnings {
                         .findFirst();
         Node shown = fit.orElse(owing.getFirst());
         String work = undoing.work().name();
-        String own = "give " + failure.name() + " an onFailure stage with " + undoing.edge();
+        String mend =
+                fit.isEmpty()
+                        ? "give " + failure.name() + " an onFailure stage with " + undoing.edge()
+                        : "add " + failure.name() + " to 'onFailure' of " + shown.name();
         warn(
                 shown,
                 shown.isHandler() ? "onFailure" : "dependencies",
@@ -156,15 +212,9 @@ final class CompensationWarnings {
                                                 + node.name()
                                                 + " is only stopped, which calls no onFailure stage")
                                 .orElse(""),
-                fit.isEmpty()
-                        ? own
-                        : "add "
-                                + failure.name()
-                                + " to 'onFailure' of "
-                                + shown.name()
-                                + (stopped.isPresent()
-                                        ? ""
-                                        : ", or, if " + work + " must stand then, " + own));
+                "%s; or, if %s must stand then, give %s an onFailure stage of its own with 'undoes: []'"
+                        .formatted(mend, work, failure.name()),
+                stopped.isPresent() || handlers(run, failure).findAny().isPresent());
     }
 
     /**
@@ -188,7 +238,9 @@ final class CompensationWarnings {
                 .filter(node ->
                         node.isHandler()
                                 && run.isStopped(node)
-                                && !node.named().intersects(covered))
+                                && node.spec().undoes() == null
+                                && !node.named().intersects(covered)
+                                && !isMeant(run, failure, node.named()))
                 .filter(node ->
                         graph.nodes(node.named())
                                 .anyMatch(named ->
@@ -200,11 +252,25 @@ final class CompensationWarnings {
                                 failure.name(),
                                 "if %s is given up, the instance ends %s without %s: a stage that is only stopped calls no onFailure stage"
                                         .formatted(failure.name(), end, node.name()),
-                                "if %s undoes %s, add %s to its 'onFailure', and else name the last stage that it needs done in its 'after'"
+                                "if %s undoes %s, add %s to its 'onFailure', and else give it 'undoes: []'"
                                         .formatted(
                                                 node.name(),
                                                 work.orElseThrow().name(),
-                                                failure.name())));
+                                                failure.name()),
+                                handlers(run, failure).findAny().isEmpty()));
+    }
+
+    /** Tells whether a stage says for this failure, and not for the guarded ones, that all stands. */
+    private boolean isMeant(Rehearsal run, Node failure, BitSet guarded) {
+        return handlers(run, failure)
+                .anyMatch(node -> {
+                    List<String> undoes = node.spec().undoes();
+                    return undoes != null && undoes.isEmpty() && !node.named().intersects(guarded);
+                });
+    }
+
+    private Stream<Node> handlers(Rehearsal run, Node failure) {
+        return graph.nodes().stream().filter(node -> node.names(failure) && run.isDone(node));
     }
 
     /** Returns the stages whose failure leads to a compensation. */
@@ -220,8 +286,7 @@ final class CompensationWarnings {
      * Returns how a failure ends the instance, or null if it is parked, where an operator sees it.
      */
     private @Nullable String end(Rehearsal run, Node failure) {
-        return graph.nodes().stream()
-                .filter(node -> node.names(failure) && run.isDone(node))
+        return handlers(run, failure)
                 .findFirst()
                 .map(node -> "after " + node.name())
                 .orElse(
@@ -242,34 +307,7 @@ final class CompensationWarnings {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /**
-     * A stage that parks is taken for the step that cannot be undone, so the stages before it in
-     * the same {@code onFailure} need no choice of their own.
-     */
-    private void checkUnknownOutcomes(Node handler) {
-        BitSet named = (BitSet) handler.named().clone();
-        graph.nodes(handler.named())
-                .filter(node -> node.spec().parksUnknown())
-                .forEach(node -> named.andNot(node.past()));
-        for (Node node : graph.nodes(named).filter(this::failsUnknownByDefault).toList()) {
-            warn(
-                    handler,
-                    "onFailure",
-                    node.name() + ".onUnknown",
-                    "%1$s also runs if the last attempt of %2$s ends in a timeout, an exception or a crash, although %2$s may have done its work"
-                            .formatted(handler.name(), node.name()),
-                    "give %s 'retry: {onUnknown: park}', or 'retry: {onUnknown: fail}' if %s is safe in that case"
-                            .formatted(node.name(), handler.name()));
-        }
-    }
-
-    /** Only the document tells a chosen {@code fail} from the default. */
-    private boolean failsUnknownByDefault(Node node) {
-        return node.spec().hasWorker()
-                && !node.spec().parksUnknown()
-                && !pipeline.origin().fields().containsKey(graph.path(node) + ".retry.onUnknown");
-    }
-
+    /** A stage that says or gets nothing of earlier work may be a reminder, which work follows. */
     private void checkCancellable(Node node) {
         if (node.isHandler() || !node.recovering()) {
             return;
@@ -282,10 +320,14 @@ final class CompensationWarnings {
                         node,
                         need.equals(node.spec().each()) ? "each" : "dependencies",
                         handler.name(),
-                        "%s depends on the onFailure stage %s, so it counts as compensation and also runs after cancel --compensate"
+                        "%s depends on the onFailure stage %s, so it counts as compensation and also runs after a cancellation"
                                 .formatted(node.name(), handler.name()),
                         "give %1$s 'onTimeout: continue', and replace 'onFailure' of %2$s by the dependency %1$s.timeout; or, if %3$s is compensation, give it onFailure: [%1$s]"
-                                .formatted(wait, handler.name(), node.name()));
+                                .formatted(wait, handler.name(), node.name()),
+                        handler.spec().undoes() == null
+                                && node.spec().undoes() == null
+                                && handler.needs().isEmpty()
+                                && handler.spec().uses().isEmpty());
             }
         }
     }
@@ -301,14 +343,22 @@ final class CompensationWarnings {
                     used.toString(),
                     "%s never gets %s: the failure that leads to %s stops it"
                             .formatted(node.name(), used, used.stage()),
-                    "move " + used + " to the 'dependencies' of a further stage");
+                    "move " + used + " to the 'dependencies' of a further stage",
+                    false);
         }
     }
 
-    private void warn(Node node, String field, String subject, String message, String advice) {
+    private void warn(
+            Node node,
+            String field,
+            String subject,
+            String message,
+            String advice,
+            boolean harmful) {
         String path = graph.path(node) + "." + field;
-        warnings.putIfAbsent(
+        warnings.merge(
                 path + " " + subject,
-                new Warning(pipeline.ref(), pipeline.origin().of(path), message, advice));
+                new Warning(pipeline.ref(), pipeline.origin().of(path), message, advice, harmful),
+                (first, later) -> first.harmful() || !later.harmful() ? first : later);
     }
 }

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Finds loops that miss a cancellation, or leave rounds without their undoing, and children whose
- * undoing is a guess. The stages must fit together.
+ * Finds loops that miss a cancellation, or leave rounds without their undoing. The stages must fit
+ * together.
  */
 final class LoopWarnings {
     private final DesiredObject pipeline;
@@ -34,37 +34,6 @@ final class LoopWarnings {
             found.checkSelfTrigger(node);
             if (node.spec().repeat() != null) {
                 found.checkRounds(node);
-            }
-        }
-        return found.warnings;
-    }
-
-    /**
-     * The edges cannot tell a refund from a mail about the same charge, but the keys of a retried
-     * call depend on that.
-     */
-    static List<Warning> ofChild(DesiredObject pipeline, PipelineSpec spec) {
-        LoopWarnings found = new LoopWarnings(pipeline, spec);
-        List<Undoing> undoings = Undoing.in(found.graph);
-        for (Node node : found.graph.nodes()) {
-            List<String> undone =
-                    undoings.stream()
-                            .filter(undoing -> undoing.compensations().contains(node))
-                            .map(undoing -> undoing.work().name())
-                            .toList();
-            if (node.spec().undoes() == null
-                    && node.spec().await() == null
-                    && (node.isHandler() || !undone.isEmpty())) {
-                found.warn(
-                        node,
-                        node.isHandler() ? ".onFailure" : ".dependencies",
-                        undone.isEmpty()
-                                ? "after %s has run, the retry of a call repeats all idempotency keys, as if nothing was undone"
-                                        .formatted(node.name())
-                                : "after %s has run, the retry of a call repeats %s with new idempotency keys, as if that work was undone"
-                                        .formatted(node.name(), String.join(" and ", undone)),
-                        "name the stages that %s undoes in 'undoes', or write 'undoes: []'"
-                                .formatted(node.name()));
             }
         }
         return found.warnings;

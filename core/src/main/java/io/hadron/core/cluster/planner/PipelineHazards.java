@@ -1,15 +1,18 @@
 package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.RecordHolders;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.model.CallSpec;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.MirrorSpec;
+import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Problem;
-import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
-import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.StreamSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,26 +21,40 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The hazards of pipelines that {@code lint}, {@code plan} and {@code apply} name. Released
  * versions have stored such documents, so these checks are no part of the {@link Planner}: a replay
  * of the controller's log must accept them again.
+ *
+ * <p>From feature level 20 on, a change that brings a harmful hazard is refused. One that is stored
+ * already gets a warning, and so does its copy in a mirror or a restore.
  */
 public final class PipelineHazards {
+    private final MetadataView state;
+    private final boolean hasCluster;
     private final List<DesiredObject> documents = new ArrayList<>();
     private final List<PipelineInfo> untouched = new ArrayList<>();
     private final List<Warning> warnings = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
     private final CompactedInputs compacted;
 
-    private PipelineHazards(MetadataView state) {
-        compacted = new CompactedInputs(state, problems, warnings);
+    /** The pipelines after the change, without those whose stages do not fit together. */
+    private final Map<ObjectRef, PipelineSpec> sound = new TreeMap<>();
+
+    /** Only for the pipelines of the documents. */
+    private final Map<ObjectRef, Origin> origins = new TreeMap<>();
+
+    private PipelineHazards(MetadataView state, boolean hasCluster) {
+        this.state = state;
+        this.hasCluster = hasCluster;
+        this.compacted = new CompactedInputs(state, problems, warnings);
     }
 
     /** Checks documents without a cluster, as if all their objects were new. */
     public static PipelineHazards of(List<DesiredObject> documents) {
-        PipelineHazards hazards = new PipelineHazards(MetadataState.genesis());
+        PipelineHazards hazards = new PipelineHazards(MetadataState.genesis(), false);
         for (DesiredObject document : documents) {
             if (document.spec() instanceof PipelineSpec) {
                 hazards.documents.add(document);
@@ -53,11 +70,7 @@ public final class PipelineHazards {
     /** With a cluster, the planner does this. */
     private void checkCalls() {
         Map<ObjectRef, PipelineSpec> specs = new TreeMap<>();
-        Map<ObjectRef, Origin> origins = new TreeMap<>();
-        for (DesiredObject document : documents) {
-            specs.put(document.ref(), (PipelineSpec) document.spec());
-            origins.put(document.ref(), document.origin());
-        }
+        documents.forEach(document -> specs.put(document.ref(), (PipelineSpec) document.spec()));
         new CallRules(
                         specs,
                         compacted::after,
@@ -67,7 +80,7 @@ public final class PipelineHazards {
     }
 
     static PipelineHazards of(MetadataView state, Plan plan) {
-        PipelineHazards hazards = new PipelineHazards(state);
+        PipelineHazards hazards = new PipelineHazards(state, true);
         Set<ObjectRef> planned = new TreeSet<>();
         for (PlannedChange change : plan.changes()) {
             planned.add(change.ref());
@@ -95,81 +108,57 @@ public final class PipelineHazards {
     }
 
     private void check() {
-        untouched.forEach(compacted::checkUntouched);
-        Map<QualifiedName, ObjectRef> keyed = new TreeMap<>();
-        Map<QualifiedName, ObjectRef> writers = new TreeMap<>();
-        documents.forEach(
-                pipeline -> noteKeyed(keyed, pipeline.ref(), (PipelineSpec) pipeline.spec()));
         for (PipelineInfo pipeline : untouched) {
-            noteKeyed(keyed, pipeline.ref(), pipeline.spec());
-            pipeline.spec().stages().stream()
-                    .flatMap(stage -> stage.streams().stream())
-                    .forEach(stream -> writers.putIfAbsent(stream, pipeline.ref()));
+            compacted.checkUntouched(pipeline);
+            sound.put(pipeline.ref(), pipeline.spec());
         }
-        Set<QualifiedName> called = new TreeSet<>();
-        documents.forEach(
-                caller -> noteCallees(called, caller.name(), (PipelineSpec) caller.spec()));
-        untouched.forEach(caller -> noteCallees(called, caller.name(), caller.spec()));
         for (DesiredObject pipeline : documents) {
             PipelineSpec spec = (PipelineSpec) pipeline.spec();
+            origins.put(pipeline.ref(), pipeline.origin());
             compacted.check(pipeline, spec);
             if (StageRules.problems(pipeline, spec).isEmpty()) {
-                warnings.addAll(CompensationWarnings.of(pipeline, spec));
-                warnings.addAll(LoopWarnings.of(pipeline, spec));
-                if (called.contains(pipeline.name())) {
-                    warnings.addAll(LoopWarnings.ofChild(pipeline, spec));
-                }
-                checkOutputs(pipeline, spec, keyed);
-                checkInput(pipeline, spec, writers);
+                sound.put(pipeline.ref(), spec);
+                checkStages(pipeline, spec);
                 checkRetention(pipeline, spec);
             }
         }
+        Set<ObjectRef> refused = new TreeSet<>();
+        sound.forEach((caller, spec) -> {
+            for (ObjectName name : spec.callees()) {
+                checkUndoes(caller, spec, CallRules.callee(caller, name), refused);
+            }
+        });
     }
 
-    private static void noteCallees(
-            Set<QualifiedName> called, QualifiedName caller, PipelineSpec spec) {
-        spec.callees().forEach(callee -> called.add(caller.sibling(callee)));
-    }
-
-    private static void noteKeyed(
-            Map<QualifiedName, ObjectRef> keyed, ObjectRef ref, PipelineSpec spec) {
-        if (spec.findsByKey()) {
-            keyed.putIfAbsent(ref.qualified().sibling(spec.input()), ref);
-        }
-    }
-
-    private void checkOutputs(
-            DesiredObject pipeline, PipelineSpec spec, Map<QualifiedName, ObjectRef> keyed) {
-        List<StageSpec> stages = spec.stages();
-        for (int i = 0; i < stages.size(); i++) {
-            for (StageSpec.Output output : stages.get(i).outputs()) {
-                ObjectRef reader = output.stream() == null ? null : keyed.get(output.stream());
-                if (reader != null) {
-                    warnOfKey(
-                            pipeline,
-                            StageRules.path(i) + ".outputs",
-                            "%s.%s goes to the input of %s, which finds instances by key"
-                                    .formatted(stages.get(i).name(), output.name(), reader));
-                }
+    private void checkStages(DesiredObject pipeline, PipelineSpec spec) {
+        List<Warning> found = CompensationWarnings.of(pipeline, spec);
+        PipelineInfo now = state.pipeline(pipeline.name());
+        List<String> known =
+                now == null || found.stream().noneMatch(Warning::harmful)
+                        ? List.of()
+                        : CompensationWarnings.of(pipeline, now.spec()).stream()
+                                .filter(Warning::harmful)
+                                .map(Warning::message)
+                                .toList();
+        for (Warning hazard : found) {
+            if (hazard.harmful()
+                    && !known.contains(hazard.message())
+                    && mayRefuse(pipeline.ref(), spec)) {
+                problems.add(hazard.refusal());
+            } else {
+                warnings.add(hazard);
             }
         }
-    }
-
-    private void checkInput(
-            DesiredObject pipeline, PipelineSpec spec, Map<QualifiedName, ObjectRef> writers) {
-        ObjectRef writer = writers.get(pipeline.name().sibling(spec.input()));
-        if (writer != null && spec.findsByKey()) {
-            warnOfKey(
-                    pipeline,
-                    "spec.input",
-                    "it finds instances by key, and " + writer + " writes outputs to its input");
-        }
+        warnings.addAll(LoopWarnings.of(pipeline, spec));
     }
 
     private void checkRetention(DesiredObject pipeline, PipelineSpec spec) {
         Duration early = spec.events().earlyEvents();
-        StreamSpec input = compacted.after(pipeline.name().sibling(spec.input()));
-        Duration kept = input == null ? null : input.retention().time();
+        StreamSpec input = input(pipeline.ref(), spec);
+        Duration kept =
+                input == null || RecordHolders.isOn(level(), input.retention())
+                        ? null
+                        : input.retention().time();
         if (early != null && kept != null && kept.compareTo(early) < 0) {
             warnings.add(
                     new Warning(
@@ -180,12 +169,75 @@ public final class PipelineHazards {
         }
     }
 
-    private void warnOfKey(DesiredObject pipeline, String path, String fact) {
-        warnings.add(
-                new Warning(
-                        pipeline.ref(),
-                        pipeline.origin().of(path),
-                        fact + ", but an output does not inherit the key of its instance",
-                        "let the handler set the key of the output"));
+    private int level() {
+        return hasCluster ? state.featureLevel() : FeatureLevel.NEWEST;
+    }
+
+    /**
+     * @param refused the children that have their problems already, from another caller
+     */
+    private void checkUndoes(
+            ObjectRef caller, PipelineSpec spec, ObjectRef callee, Set<ObjectRef> refused) {
+        PipelineSpec child = sound.get(callee);
+        Origin own = origins.get(callee);
+        Origin shown = own != null ? own : origins.get(caller);
+        if (child == null || shown == null || (own != null && refused.contains(callee))) {
+            return;
+        }
+        List<String> known = storedWithoutUndoes(caller, callee);
+        for (String stage : CallRules.withoutUndoes(child)) {
+            String field =
+                    own != null
+                            ? StageRules.path(child.stageIndex(stage)) + ".name"
+                            : callOf(spec, callee);
+            Warning hazard =
+                    new Warning(
+                            own != null ? callee : caller,
+                            shown.of(field),
+                            "the compensation %s of %s lacks 'undoes', so a retry of the call in %s could repeat work or skip it"
+                                    .formatted(stage, callee.name(), caller.name()),
+                            "name the stages that %s undoes in its 'undoes'; %s"
+                                    .formatted(stage, CallRules.UNDOES_NOTHING),
+                            true);
+            if (!known.contains(stage) && mayRefuse(caller, spec) && mayRefuse(callee, child)) {
+                problems.add(hazard.refusal());
+                refused.add(callee);
+            } else {
+                warnings.add(hazard);
+            }
+        }
+    }
+
+    private List<String> storedWithoutUndoes(ObjectRef caller, ObjectRef callee) {
+        PipelineInfo calling = state.pipeline(caller.qualified());
+        PipelineInfo child = state.pipeline(callee.qualified());
+        return calling != null
+                        && child != null
+                        && calling.spec().callees().contains(child.name().name())
+                ? CallRules.withoutUndoes(child.spec())
+                : List.of();
+    }
+
+    /** Returns the path of the first call of a pipeline. */
+    private static String callOf(PipelineSpec caller, ObjectRef callee) {
+        int stage = 0;
+        while (!(caller.stages().get(stage).call() instanceof CallSpec(ObjectName called, _)
+                && called.value().equals(callee.name()))) {
+            stage++;
+        }
+        return StageRules.path(stage) + ".call";
+    }
+
+    /** A large restore checks its pipelines before their inputs exist. */
+    private boolean mayRefuse(ObjectRef pipeline, PipelineSpec spec) {
+        StreamSpec input = input(pipeline, spec);
+        if (spec.mirror() || (input != null && input.mirror() instanceof MirrorSpec.Restored)) {
+            return false;
+        }
+        return level() >= FeatureLevel.SAFE_DEFAULTS && (input != null || !hasCluster);
+    }
+
+    private @Nullable StreamSpec input(ObjectRef pipeline, PipelineSpec spec) {
+        return compacted.after(pipeline.qualified().sibling(spec.input()));
     }
 }

@@ -20,13 +20,13 @@ class ApplyWarningsTest {
             ---
             kind: Pipeline
             metadata: {name: risky}
-            spec: {input: in, stages: [{name: ship}, {name: refund, onFailure: [ship]}]}
+            spec: {input: in, stages: [{name: ship, retry: {maxAttempts: 1, backoff: {from: 2s, to: 9s}}}]}
             ---
             kind: Pipeline
-            metadata: {name: chosen}
+            metadata: {name: sound}
             spec:
               input: in
-              stages: [{name: ship, retry: {onUnknown: fail}}, {name: refund, onFailure: [ship]}]
+              stages: [{name: ship}, {name: refund, onFailure: [ship]}]
             """;
 
     @Test
@@ -47,7 +47,7 @@ class ApplyWarningsTest {
         }
         assertThat(lines.list)
                 .map(ILoggingEvent::getFormattedMessage)
-                .anyMatch(line -> line.startsWith("Pipeline/default/risky: refund also runs"))
-                .noneMatch(line -> line.startsWith("Pipeline/default/chosen"));
+                .anyMatch(line -> line.startsWith("Pipeline/default/risky: the backoff of"))
+                .noneMatch(line -> line.startsWith("Pipeline/default/sound"));
     }
 }

@@ -78,10 +78,10 @@ class ClientCallsTest {
         return both(scene -> {
             Program calls = calls(scene);
             String pipeline =
-                    "{kind: Pipeline, metadata: {name: risky}, spec: {input: more, stages: [{name: ship}, {name: refund, onFailure: [ship]}]}}";
+                    "{kind: Pipeline, metadata: {name: risky}, spec: {input: more, stages: [{name: ship, retry: {maxAttempts: 1, backoff: {from: 2s, to: 9s}}}]}}";
             assertThat(calls.ask("apply", scene.namespace, STREAM)).isEqualTo("applied");
             assertThat(calls.ask("apply", scene.namespace, pipeline)).isEqualTo("applied");
-            calls.await("Pipeline/" + scene.namespace + "/risky: ", "onUnknown: park");
+            calls.await("Pipeline/" + scene.namespace + "/risky: ", "has no effect");
         });
     }
 
