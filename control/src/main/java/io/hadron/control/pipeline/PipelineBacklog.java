@@ -6,15 +6,18 @@ import io.hadron.core.model.Kind;
 import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.view.OpenNeeds;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.pipeline.view.PipelinesView;
 import io.hadron.core.text.Plural;
+import io.hadron.proto.wire.NeededResult;
 import io.hadron.proto.wire.ObjectBacklog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -57,8 +60,10 @@ record PipelineBacklog(PipelinesView pipelines, ReadablePartition partition) {
     private static ObjectBacklog.Builder of(PipelineView view) {
         Map<String, Long> outputs = new TreeMap<>();
         Map<String, Long> stages = new TreeMap<>();
+        OpenNeeds needs = new OpenNeeds();
         view.stagesLeft()
                 .forEach((left, count) -> {
+                    needs.add(left, count);
                     Set<String> streams = new TreeSet<>();
                     for (StageSpec stage : left.inAnyRound()) {
                         stages.merge(stage.name(), count, Long::sum);
@@ -72,7 +77,25 @@ record PipelineBacklog(PipelinesView pipelines, ReadablePartition partition) {
                 .setKeyedOpen(view.findsByKey() ? view.counts().open() : 0)
                 .putAllOutputs(outputs)
                 .putAllStages(stages)
-                .putAllCalls(calls(view));
+                .putAllCalls(calls(view))
+                .putAllCallees(needs.callees())
+                .addAllResults(results(needs))
+                .putAllAwaited(needs.awaited())
+                .setOwing(needs.owing());
+    }
+
+    private static List<NeededResult> results(OpenNeeds needs) {
+        List<NeededResult> results = new ArrayList<>();
+        needs.results()
+                .forEach((result, count) ->
+                        results.add(
+                                NeededResult.newBuilder()
+                                        .setCallee(result.callee())
+                                        .setName(result.output().name())
+                                        .setMayLack(result.output().optional())
+                                        .setInstances(count)
+                                        .build()));
+        return results;
     }
 
     /** A stage that calls another pipeline in each revision counts for both. */
@@ -89,6 +112,11 @@ record PipelineBacklog(PipelinesView pipelines, ReadablePartition partition) {
                                 .distinct()
                                 .forEach(callee ->
                                         calls.merge(callee, (long) queue.awaiting(), Long::sum)));
+        // The caller may have ended, and its cancellation would be deleted with the pipeline.
+        SortedSet<String> callees = view.pipeline.calls.callees();
+        if (!callees.isEmpty() && view.hasUnplacedNotices()) {
+            callees.forEach(callee -> calls.putIfAbsent(callee, 1L));
+        }
         return calls;
     }
 

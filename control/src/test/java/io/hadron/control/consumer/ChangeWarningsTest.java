@@ -9,6 +9,7 @@ import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.planner.RecoveryLosses;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.QualifiedName;
@@ -61,7 +62,10 @@ class ChangeWarningsTest {
             delimiter = '|',
             textBlock =
                     """
-                    in  | '' | retention: {time: 1h} | /g has 7 unfinished and at least 3 delayed
+                    in  | '' | retention: {time: 1h, unfinished: delete} | /g has 7 unfinished and at least 3 delayed
+                    in  | '' | retention: {time: 1h, unfinished: delete} | /p loses the deleted events
+                    in  | '' | retention: {size: 1GiB} | /g has 7 unfinished and at least 3 delayed
+                    in  | '' | retention: {compact: true} | /g gets ordering: key
                     in  | '' | retention: {size: 1GiB} | /p loses the deleted events
                     out | '' | retention: {time: 1h} | delay an output beyond
                     out | '' | maxRecordSize: 1KiB | outputs exceed the new size
@@ -72,7 +76,10 @@ class ChangeWarningsTest {
                     g   | maxInFlight: 1 | '' | the strict order ends
                     g   | openTransactions: wait | '' | may pass the records of open transactions
                     g   | deadLetter: dead | deadLetter: out | earlier dead letters stay on dead
-                    g   | deadLetter: dead | '' | rejected messages are dropped
+                    g   | '' | deadLetter: none | rejected messages are dropped
+                    g   | deadLetter: dead | '' | failing messages come again without end
+                    g   | '' | maxDeliveries: 2 | with 2 attempts become dead letters
+                    g   | deadLetter: none | deadLetter: none, maxDeliveries: 2 | with 2 attempts are dropped
                     g   | deadLetter: dead | deadLetter: dead, maxDeliveries: 2 | with 2 attempts become dead letters
                     g   | start: first | start: latest | use hadron group seek
                     p   | '' | ordering: key | does not cover open instances
@@ -164,6 +171,7 @@ class ChangeWarningsTest {
     @ParameterizedTest
     @CsvSource({
         "in, partitions: 2",
+        "in, retention: {time: 1h}",
         "out, maxRecordSize: 2MiB",
         "g, maxInFlight: 5",
         "p, maxParallel: 5"
@@ -171,6 +179,25 @@ class ChangeWarningsTest {
     void aHarmlessChangeHasNoWarning(String name, String after) {
         assertThat(warnings(schema(name, ""), Schemas.changes(document(name, after)), BUSY))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    in | retention: {time: 1h} | retention also deletes unfinished messages
+                    in | partitions: 2         | /g is paused, but runs on the new partitions
+                    g  | maxDeliveries: 3      | maxDeliveries has no effect without deadLetter
+                    """)
+    void aWarningEndsWithItsCauseAtTheLevelOfSafeDefaults(String name, String after, String text) {
+        Backlog paused = new Backlog(true, true, 7, 0, 0, Map.of(), Map.of(), 0, 0, Map.of());
+        String[] stored = {document("in", ""), document("g", "")};
+        ChangeSet change = Schemas.changes(document(name, after));
+
+        assertThat(warnings(Schemas.atLevel(FeatureLevel.HANDLERS, stored), change, paused))
+                .contains(text);
+        assertThat(warnings(Schemas.of(stored), change, paused)).doesNotContain(text);
     }
 
     private static String deletion(String ref, Backlog backlog) {

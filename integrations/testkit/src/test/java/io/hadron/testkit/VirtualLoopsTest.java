@@ -9,17 +9,13 @@ import io.hadron.client.Message;
 import io.hadron.client.StageHandler;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
-import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceOverview;
-import io.hadron.client.admin.ObjectRef;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -324,38 +320,5 @@ class VirtualLoopsTest extends LocalTest {
 
         assertThat(state(id)).isEqualTo("WAITING");
         assertThat(admin.instance("p", id).stages().getFirst().detail()).isEmpty();
-    }
-
-    @Test
-    void theRemovalOfACallerOrOfItsFormerCalleeNamesTheOpenCalls() {
-        child("out", "", "{name: x, await: {timeout: 9d}}");
-        stages("", "{name: a, call: c}");
-        send("go", "k");
-        hadron.settle();
-        assertThatThrownBy(() ->
-                        hadron.admin()
-                                .delete(List.of(new ObjectRef("Pipeline", "default", "p")), false))
-                .hasMessageContaining("its open children in c are not cancelled");
-
-        stages("", "{name: b}");
-
-        assertThat(replacement("p"))
-                .contains("1 open child in Pipeline/default/c will go on without a caller");
-        assertThat(replacement("c"))
-                .contains("1 open call of Pipeline/default/p will lose its child");
-        assertThat(replacement("p", "c")).doesNotContain("open child", "open call");
-    }
-
-    /** Returns the warnings of a plan that gives pipelines another input. */
-    private String replacement(String... names) {
-        String yaml =
-                Stream.of(names)
-                        .map(
-                                "{kind: Pipeline, metadata: {name: %s}, spec: {input: letters, stages: [{name: z}]}}"
-                                        ::formatted)
-                        .collect(Collectors.joining("\n---\n"));
-        return hadron.admin().plan(ChangeSet.of("f", yaml)).changes().stream()
-                .flatMap(change -> change.warnings().stream())
-                .collect(Collectors.joining("\n"));
     }
 }

@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param stages by name: the open instances that may still run the stage
  * @param keyedOpen open instances, if a revision that is in use finds instances by key
  * @param unread records of the input that a pipeline has not looked at
- * @param calls by the name of the called pipeline: the tasks that wait for a child
+ * @param calls by the name of the called pipeline: the tasks that wait for a child, and the calls
+ *     and cancellations that are not in its input yet
  */
 public record Backlog(
         boolean complete,
@@ -25,7 +26,34 @@ public record Backlog(
         Map<String, Long> stages,
         long keyedOpen,
         long unread,
-        Map<String, Long> calls) {
+        Map<String, Long> calls,
+        OpenWork open) {
+    /** Creates a backlog whose instances have no needs. */
+    public Backlog(
+            boolean complete,
+            boolean paused,
+            long unfinished,
+            long delayed,
+            long locked,
+            Map<String, Long> outputs,
+            Map<String, Long> stages,
+            long keyedOpen,
+            long unread,
+            Map<String, Long> calls) {
+        this(
+                complete,
+                paused,
+                unfinished,
+                delayed,
+                locked,
+                outputs,
+                stages,
+                keyedOpen,
+                unread,
+                calls,
+                OpenWork.NONE);
+    }
+
     /** Says what happens to a part of this backlog; empty if that part is known to be empty. */
     Optional<String> warning(long count, String noun, String effect) {
         if (!complete) {

@@ -1,7 +1,9 @@
 package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.RecordHolders;
 import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
+import io.hadron.core.model.DataSize;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
@@ -12,10 +14,11 @@ import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
 import io.hadron.core.model.Ordering;
+import io.hadron.core.model.OwnLetters;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Problem;
-import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.IssuerInfo;
@@ -60,9 +63,10 @@ public final class Consequences {
             }
         }
         new KeyedGrowth(state, backlogs, problems, this::warn).check(plan);
+        new OpenInstanceRules(state, backlogs, problems, this::warn).check(plan);
         IssuerWarnings.check(plan, this::warn);
         StreamWarnings.check(plan, this::warn);
-        IdleSettings.check(plan, this::warn);
+        IdleSettings.check(plan, state.featureLevel(), this::warn);
         PipelineHazards hazards = PipelineHazards.of(state, plan);
         problems.addAll(hazards.problems());
         hazards.warnings().forEach(warning -> warn(warning.object(), warning.text()));
@@ -126,7 +130,7 @@ public final class Consequences {
                 }
             }
             case IssuerInfo _ -> warn(now, "its sessions end, and its signed tokens are refused");
-            case StreamInfo stream -> streamRemoval(change, stream);
+            case StreamInfo stream -> streamRemoval(stream);
             case GroupInfo _ -> {
                 Backlog backlog = backlogs.apply(now);
                 warnOf(
@@ -137,51 +141,19 @@ public final class Consequences {
                 warnOf(now, backlog.unfinished(), "unfinished message", "will be dropped");
                 warnOf(now, backlog.locked(), "ack", "in open transactions will have no effect");
             }
-            case PipelineInfo pipeline -> {
-                warnOf(
-                        now,
-                        backlogs.apply(now).unfinished(),
-                        "open instance",
-                        "will end without the remaining stages");
-                CallRules.cutCalls(state, pipeline, removed, backlogs)
-                        .forEach(text -> warn(now, text));
-            }
+            case PipelineInfo _ ->
+                    warnOf(
+                            now,
+                            backlogs.apply(now).unfinished(),
+                            "open instance",
+                            "will end without the remaining stages");
             case SchemaObject _ -> {}
         }
     }
 
-    private void streamRemoval(PlannedChange change, StreamInfo stream) {
+    private void streamRemoval(StreamInfo stream) {
         if (stream.spec().dedupe() != null) {
             warn(stream, "its ids are forgotten: a new stream of this name stores them again");
-        }
-        for (PipelineInfo pipeline : state.pipelines()) {
-            boolean revised = pipeline.meta().revision() > 1 || planned.contains(pipeline.ref());
-            if (!revised || removed.contains(pipeline.ref())) {
-                continue;
-            }
-            Backlog backlog = backlogs.apply(pipeline);
-            long open = backlog.outputs().getOrDefault(stream.name().toString(), 0L);
-            if (open > 0) {
-                problems.add(
-                        new Problem(
-                                ProblemCode.IN_USE,
-                                change.place(),
-                                stream.ref()
-                                        + " cannot be removed: "
-                                        + Plural.of(open, "open instance")
-                                        + " of "
-                                        + pipeline.ref()
-                                        + " will write to it",
-                                "let them end, or cancel them; list them with: hadron pipeline instances "
-                                        + pipeline.name()
-                                        + " --open"));
-            } else if (!backlog.complete()) {
-                warn(
-                        stream,
-                        "not all partitions of "
-                                + pipeline.ref()
-                                + " answer: open instances of an older revision that write to this stream will be parked");
-            }
         }
     }
 
@@ -201,6 +173,7 @@ public final class Consequences {
     private void streamChange(StreamInfo stream, StreamSpec next) {
         boolean grows = next.partitions() > stream.spec().partitions();
         boolean shorter = stream.spec().retention().losesDataWhenChangedTo(next.retention());
+        boolean spares = sparesUnfinished(stream.spec().retention(), next.retention());
         boolean smaller = next.maxRecordSize().compareTo(stream.spec().maxRecordSize()) < 0;
         boolean compacts = next.retention().compact() && !stream.spec().retention().compact();
         if (stream.spec().retention().isTiered() && !next.retention().isTiered()) {
@@ -228,7 +201,12 @@ public final class Consequences {
             if (compacts && !removed.contains(reader)) {
                 warn(stream, reader + " skips replaced messages, also unfinished and delayed ones");
             }
-            if (shorter && !removed.contains(reader)) {
+            if (compacts) {
+                defaultOrdering(stream, group, next);
+            }
+            if (shorter
+                    && !(spares && RecordHolders.includes(state, group))
+                    && !removed.contains(reader)) {
                 warn(
                         stream,
                         "retention also deletes unfinished messages and delayed ones that are not due; "
@@ -250,24 +228,30 @@ public final class Consequences {
             boolean reads = pipeline.streamId().equals(stream.id());
             if (compacts && reads) {
                 warn(stream, pipeline.ref() + " starts no instance for a replaced event");
+                defaultOrdering(stream, pipeline, next);
             }
             if (compacts && writes(pipeline, stream)) {
                 warn(
                         stream,
                         "stages of "
                                 + pipeline.ref()
-                                + " are parked if an output has a delay or no key");
+                                + (isSafe()
+                                        ? " are parked if an output has a delay, or a list has no keys"
+                                        : " are parked if an output has a delay or no key"));
             }
             if (reads && grows) {
                 growth(stream, pipeline, pipeline.spec().ordering() == Ordering.KEY);
             }
-            if (reads && shorter) {
+            if (reads && shorter && !spares) {
                 warn(
                         stream,
                         pipeline.ref()
                                 + " loses the deleted events that it has not read; open instances keep theirs");
             }
-            if (shorter && next.retention().time() != null && writes(pipeline, stream)) {
+            if (shorter
+                    && next.retention().time() != null
+                    && RecordHolders.of(state, stream.id(), next.retention()).isEmpty()
+                    && writes(pipeline, stream)) {
                 warn(
                         stream,
                         "stages of "
@@ -282,6 +266,27 @@ public final class Consequences {
                                 + " are parked if their outputs exceed the new size, also in open instances");
             }
         }
+    }
+
+    /** Age waits for unfinished records, but a smaller size does not. */
+    private boolean sparesUnfinished(Retention now, Retention next) {
+        DataSize before = now.size();
+        DataSize after = next.size();
+        return RecordHolders.isOn(state.featureLevel(), next)
+                && (after == null || (before != null && after.compareTo(before) >= 0));
+    }
+
+    private void defaultOrdering(StreamInfo stream, SchemaObject reader, StreamSpec next) {
+        if (isSafe()
+                && !planned.contains(reader.ref())
+                && !KeyOrderDefault.applyTo(reader.ref(), reader.spec(), _ -> next)
+                        .equals(reader.spec())) {
+            warn(stream, reader.ref() + " gets ordering: key");
+        }
+    }
+
+    private boolean isSafe() {
+        return state.featureLevel() >= FeatureLevel.SAFE_DEFAULTS;
     }
 
     /** Open instances of older revisions count too. */
@@ -305,7 +310,11 @@ public final class Consequences {
                             + ref
                             + " may get new messages of a key before older ones; to keep the order, stop the publishers and let it finish before this change");
         }
-        if (ref.kind() != Kind.CONNECTOR && backlogs.apply(reader).paused()) {
+        int keepsPause =
+                ref.kind() == Kind.GROUP ? FeatureLevel.SAFE_DEFAULTS : FeatureLevel.SURVIVAL;
+        if (ref.kind() != Kind.CONNECTOR
+                && state.featureLevel() < keepsPause
+                && backlogs.apply(reader).paused()) {
             warn(
                     stream,
                     reader.ref()
@@ -318,20 +327,7 @@ public final class Consequences {
         ordering(group, now.ordering(), next.ordering(), "messages that the group has reached");
         orderOfGroup(group, now, next);
         letters(group, now.deadLetter(), next.deadLetter());
-        if (now.deadLetter() != null && next.deadLetter() == null) {
-            warn(
-                    group,
-                    "rejected messages are dropped from now on, and failing ones come again without end");
-        }
-        if (next.deadLetter() != null
-                && (now.deadLetter() == null
-                        || next.delivery().maxDeliveries() < now.delivery().maxDeliveries())) {
-            warn(
-                    group,
-                    "waiting messages with "
-                            + Plural.of(next.delivery().maxDeliveries(), "attempt")
-                            + " become dead letters at once");
-        }
+        failures(group, now, next);
         if (!new TreeSet<>(now.types()).equals(new TreeSet<>(next.types()))) {
             warn(
                     group,
@@ -339,6 +335,35 @@ public final class Consequences {
         }
         if (!now.start().equals(next.start())) {
             warn(group, "start does not move an existing group; use hadron group seek");
+        }
+    }
+
+    private void failures(GroupInfo group, GroupSpec now, GroupSpec next) {
+        FailedMessages before = FailedMessages.of(state.featureLevel(), group.name(), now);
+        FailedMessages after = FailedMessages.of(state.featureLevel(), group.name(), next);
+        if (before.areKept() && !after.areKept()) {
+            warn(group, "rejected messages are dropped from now on");
+        }
+        if (before.areLimited() && !after.areLimited()) {
+            warn(group, "failing messages come again without end");
+        }
+        if (after.areLimited()
+                && (!before.areLimited()
+                        || next.delivery().maxDeliveries() < now.delivery().maxDeliveries())) {
+            warn(
+                    group,
+                    "waiting messages with "
+                            + Plural.of(next.delivery().maxDeliveries(), "attempt")
+                            + (after.areKept() ? " become dead letters" : " are dropped")
+                            + " at once");
+        }
+        if (OwnLetters.areKept(state.featureLevel(), group.name(), now)
+                && !OwnLetters.areKept(state.featureLevel(), group.name(), next)
+                && LetterStreams.of(state, group) != null) {
+            warn(
+                    group,
+                    "its present dead letters stay under another name: hadron dlq show "
+                            + OwnLetters.of(group.name()));
         }
     }
 
@@ -375,10 +400,9 @@ public final class Consequences {
                     pipeline,
                     "ended instances beyond the shorter history are forgotten, and cannot be rerun");
         }
-        Duration kept = next.end().historyTime();
-        if (kept != null
-                && (now.end().historyTime() == null
-                        || kept.compareTo(now.end().historyTime()) < 0)) {
+        Duration before = historyTime(pipeline, now);
+        Duration kept = historyTime(pipeline, next);
+        if (kept != null && (before == null || kept.compareTo(before) < 0)) {
             warn(
                     pipeline,
                     "instances that ended more than "
@@ -388,6 +412,13 @@ public final class Consequences {
         if (!now.start().equals(next.start())) {
             warn(pipeline, "start does not move an existing pipeline");
         }
+    }
+
+    private @Nullable Duration historyTime(PipelineInfo pipeline, PipelineSpec spec) {
+        StreamInfo input = state.stream(pipeline.streamId());
+        return spec.end().historyTime() != null || input == null || !isSafe()
+                ? spec.end().historyTime()
+                : input.spec().retention().time();
     }
 
     private void ordering(SchemaObject object, Ordering now, Ordering next, String begun) {

@@ -331,6 +331,12 @@ public final class PipelineView {
         return unplacedOutputs().count() + pipeline.notices.size();
     }
 
+    /** Tells whether a call, an answer or an end event is on its way to its stream. */
+    public boolean hasUnplacedNotices() {
+        return pipeline.notices.size() > 0
+                || unplacedOutputs().anyMatch(output -> output.run() == PendingOutput.NOTICE);
+    }
+
     private Stream<PendingOutput> unplacedOutputs() {
         return outputs.busy().values().stream()
                 .flatMap(lane -> lane.batches().stream())

@@ -6,22 +6,27 @@ import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.Backlog;
 import io.hadron.core.cluster.planner.Consequences;
+import io.hadron.core.cluster.planner.OpenWork;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.core.replication.StopReason;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.BacklogResponse;
 import io.hadron.proto.wire.GroupPartition;
+import io.hadron.proto.wire.NeededResult;
 import io.hadron.proto.wire.ObjectBacklog;
 import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.calls.ShardCalls;
 import io.hadron.server.cluster.ClusterSight;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,12 +62,17 @@ public record BacklogCollector(
                     questions.add(
                             ShardCalls.ask(
                                     consumers.partition().shard(),
-                                    reply -> reply.answer(consumers.backlog())));
+                                    reply -> reply.answer(backlog(consumers, group))));
                 }
             }
         }
         BacklogResponse.Builder response = BacklogResponse.newBuilder();
         ShardCalls.await(questions).forEach(response::addAllObjects);
+        response.addAllObjects(
+                StoredRecords.local(metadata.get(), partitions, request.getStreamsList()));
+        if (request.hasHoldsOf()) {
+            response.addAllHolds(new HoldSurvey(this).local(request.getHoldsOf()));
+        }
         SchemaObject.GroupInfo asked =
                 request.getGroup() < 1
                         ? null
@@ -71,6 +81,27 @@ public record BacklogCollector(
             response.mergeFrom(GroupStatusPages.page(figures(asked, -1), request));
         }
         return response.build();
+    }
+
+    /**
+     * Nothing goes on where a log has lost records. The way out is to delete the pipelines there,
+     * which a missing answer would refuse.
+     */
+    private List<ObjectBacklog> backlog(ConsumerController consumers, ControlGroup partition) {
+        MetadataView view = metadata.get();
+        if (consumers.gaveUp() != StopReason.LOG_LOST
+                || view.featureLevel() < FeatureLevel.SAFE_DEFAULTS) {
+            return consumers.backlog();
+        }
+        ObjectId stream = consumers.partition().place().stream();
+        return view.pipelines().stream()
+                .filter(pipeline -> pipeline.streamId().equals(stream))
+                .map(pipeline ->
+                        ObjectBacklog.newBuilder()
+                                .setObject(pipeline.id().value())
+                                .addPartitions(partition.partition())
+                                .build())
+                .toList();
     }
 
     /** Returns a group's figures on one partition, or with -1 on all that this node leads. */
@@ -178,6 +209,25 @@ public record BacklogCollector(
                 stages,
                 parts.stream().mapToLong(ObjectBacklog::getKeyedOpen).sum(),
                 parts.stream().mapToLong(ObjectBacklog::getUnread).sum(),
-                calls);
+                calls,
+                openWork(parts));
+    }
+
+    private static OpenWork openWork(List<ObjectBacklog> parts) {
+        Map<String, Long> callees = new TreeMap<>();
+        Map<OpenWork.Result, Long> results = new HashMap<>();
+        Map<String, Long> awaited = new TreeMap<>();
+        for (ObjectBacklog part : parts) {
+            part.getCalleesMap().forEach((name, count) -> callees.merge(name, count, Long::sum));
+            part.getAwaitedMap().forEach((type, count) -> awaited.merge(type, count, Long::sum));
+            for (NeededResult each : part.getResultsList()) {
+                results.merge(
+                        new OpenWork.Result(each.getCallee(), each.getName(), each.getMayLack()),
+                        each.getInstances(),
+                        Long::sum);
+            }
+        }
+        return new OpenWork(
+                callees, results, awaited, parts.stream().mapToLong(ObjectBacklog::getOwing).sum());
     }
 }

@@ -98,10 +98,6 @@ class ClientLogTest {
                             line ->
                                     assertThat(line)
                                             .contains(
-                                                    "maxDeliveries has no effect without deadLetter"),
-                            line ->
-                                    assertThat(line)
-                                            .contains(
                                                     "maxDeliveries 4 has no effect; the group has 3"),
                             line ->
                                     assertThat(line)
