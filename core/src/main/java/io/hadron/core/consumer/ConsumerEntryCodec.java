@@ -194,6 +194,12 @@ public final class ConsumerEntryCodec {
                 out.writeNumber(e.group().value());
                 out.writeNumber(e.end());
             }
+            case ConsumerEntry.PauseExcused e -> {
+                out.writeByte(28);
+                out.writeNumber(e.group().value());
+                out.writeNumber(e.lengthMs());
+                out.writeNumber(e.atMs());
+            }
             case ConsumerEntry.Unparked e -> {
                 out.writeByte(16);
                 out.writeNumber(e.group().value());
@@ -254,6 +260,9 @@ public final class ConsumerEntryCodec {
                     new ConsumerEntry.Unmatched(
                             in.readObject(), FieldCodec.readRanges(in), in.readNumber());
             case 27 -> new ConsumerEntry.Reserved(in.readObject(), in.readNumber());
+            case 28 ->
+                    new ConsumerEntry.PauseExcused(
+                            in.readObject(), in.readNumber(), in.readNumber());
             default ->
                     throw new MalformedConsumerDataException(
                             "log entry has the unknown type " + type);

@@ -89,8 +89,8 @@ final class ConsumerLeader {
             case ConsumerInput.Seek in -> turn.reply(desk.seek(turn, in, committedEnd));
             case ConsumerInput.InstallProgress in ->
                     turn.reply(Following.install(turn, ofGroup(in.group()), in, committedEnd));
-            case ConsumerInput.Pause in -> turn.reply(desk.pause(turn, in.group(), true));
-            case ConsumerInput.Resume in -> turn.reply(desk.pause(turn, in.group(), false));
+            case ConsumerInput.Pause in -> turn.reply(desk.pause(turn, in.group()));
+            case ConsumerInput.Resume in -> turn.reply(desk.resume(turn, in));
             case ConsumerInput.CancelDelayed in -> turn.reply(Delays.cancel(turn, in));
             case ConsumerInput.CountLost in -> Tombstones.countLost(turn, in);
             case ConsumerInput.CountTombstones in -> Tombstones.count(turn, in);

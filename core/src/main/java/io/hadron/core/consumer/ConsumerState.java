@@ -87,6 +87,10 @@ final class ConsumerState {
             case ConsumerEntry.ProgressInstalled e ->
                     Following.apply(require(e.group()), e.progress());
             case ConsumerEntry.PauseChanged e -> require(e.group()).pauseChanged(e.paused());
+            case ConsumerEntry.PauseExcused e -> {
+                saw(e.atMs());
+                require(e.group()).heldBack().excuse(e.lengthMs(), e.atMs());
+            }
             case ConsumerEntry.Parked e -> require(e.group()).parked(e.ranges());
             case ConsumerEntry.Unparked e -> require(e.group()).heldBack().unpark(e.ranges());
             case ConsumerEntry.Screened e -> {

@@ -14,6 +14,8 @@ import io.hadron.core.consumer.model.ConsumerOutcome.UnknownMember;
 import io.hadron.core.consumer.model.GroupSettings;
 import io.hadron.core.model.ObjectId;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class GroupDesk {
 
     private final Map<ObjectId, GroupLeader> leaders;
+
+    /** When this leader has paused each group. */
+    private final Map<ObjectId, Long> pausedMs = new TreeMap<>();
 
     GroupDesk(Map<ObjectId, GroupLeader> leaders) {
         this.leaders = leaders;
@@ -52,6 +57,7 @@ final class GroupDesk {
 
     ConsumerOutcome delete(Turn turn, ObjectId id) {
         GroupLeader leader = leaders.remove(id);
+        pausedMs.remove(id);
         if (leader != null) {
             turn.decide(new ConsumerEntry.GroupRemoved(id));
             leader.members()
@@ -132,12 +138,29 @@ final class GroupDesk {
         return ConsumerOutcome.DONE;
     }
 
-    ConsumerOutcome pause(Turn turn, ObjectId id, boolean paused) {
+    ConsumerOutcome pause(Turn turn, ObjectId id) {
         if (!leaders.containsKey(id)) {
             return new UnknownGroup(id);
         }
-        if (group(turn, id).paused() != paused) {
-            turn.decide(new PauseChanged(id, paused));
+        if (!group(turn, id).paused()) {
+            turn.decide(new PauseChanged(id, true));
+            pausedMs.put(id, turn.nowMs());
+        }
+        return ConsumerOutcome.DONE;
+    }
+
+    /** After the pause of an earlier leader, the time for postponements begins anew. */
+    ConsumerOutcome resume(Turn turn, ConsumerInput.Resume input) {
+        ObjectId id = input.group();
+        if (!leaders.containsKey(id)) {
+            return new UnknownGroup(id);
+        }
+        if (group(turn, id).paused()) {
+            long lengthMs = turn.nowMs() - Objects.requireNonNullElse(pausedMs.remove(id), 0L);
+            turn.decide(new PauseChanged(id, false));
+            if (input.excuses() && !group(turn, id).heldBack().postponed().isEmpty()) {
+                turn.decide(new ConsumerEntry.PauseExcused(id, lengthMs, turn.nowMs()));
+            }
         }
         return ConsumerOutcome.DONE;
     }

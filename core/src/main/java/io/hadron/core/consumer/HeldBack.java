@@ -47,9 +47,22 @@ final class HeldBack {
     void postpone(OffsetRanges ranges, long atMs) {
         OffsetRanges first = ranges.minus(postponed.select(ranges, _ -> true));
         for (int i = 0; i < first.size(); i++) {
-            // Whole seconds let neighbours share a run.
-            postponed.add(first.from(i), first.to(i), 0, Math.ceilDiv(atMs, 1_000) * 1_000);
+            postponed.add(first.from(i), first.to(i), 0, wholeSecond(atMs));
         }
+    }
+
+    /** Moves the times of the postponed messages by the length of a pause, up to its end. */
+    void excuse(long lengthMs, long atMs) {
+        WaitingRuns moved = new WaitingRuns();
+        postponed.visit((from, to, _, sinceMs) ->
+                moved.add(from, to, 0, wholeSecond(Math.min(sinceMs + lengthMs, atMs))));
+        postponed.clear();
+        moved.visit(postponed::add);
+    }
+
+    /** Whole seconds let neighbours share a run. */
+    private static long wholeSecond(long timeMs) {
+        return Math.ceilDiv(timeMs, 1_000) * 1_000;
     }
 
     NavigableSet<Long> cancelled() {

@@ -168,6 +168,12 @@ public sealed interface ConsumerEntry {
     record PauseChanged(ObjectId group, boolean paused) implements ConsumerEntry {}
 
     /**
+     * A pause of this length has ended, and does not count towards {@code laterWithin}. From
+     * feature level 20 on.
+     */
+    record PauseExcused(ObjectId group, long lengthMs, long atMs) implements ConsumerEntry {}
+
+    /**
      * Records of an open transaction wait for its outcome. Either they are new and the head moves
      * past them, or they were waiting and keep their attempts.
      */

@@ -149,8 +149,16 @@ public sealed interface ConsumerInput {
      */
     record Pause(ObjectId group) implements ConsumerInput {}
 
-    /** Ends a {@link Pause}. */
-    record Resume(ObjectId group) implements ConsumerInput {}
+    /**
+     * Ends a {@link Pause}.
+     *
+     * @param excuses the pause does not count towards {@code laterWithin}. Needs feature level 20
+     */
+    record Resume(ObjectId group, boolean excuses) implements ConsumerInput {
+        public Resume(ObjectId group) {
+            this(group, false);
+        }
+    }
 
     /**
      * The copies of all dead letters of the group up to and including {@code through} are
