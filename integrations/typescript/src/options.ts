@@ -57,7 +57,7 @@ export interface StartOptions {
   key?: string;
   /** Default: the pipeline's only trigger. */
   type?: string;
-  /** With `unique: key`, a repeated id starts nothing. */
+  /** A repeat of the id and the key starts nothing, and answers with the first instance. */
   id?: string;
   /** How long to wait for the end and the outputs, at most four minutes. Default: not at all. */
   waitMs?: number;

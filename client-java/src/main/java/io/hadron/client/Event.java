@@ -158,7 +158,8 @@ public final class Event {
 
     /**
      * Sets the id, the header {@code ce_id}. An OutTable stream stores only one record with each
-     * id. A CloudEvent without an id gets a random one.
+     * id, and a pipeline drops a trigger that repeats source, id and key. A CloudEvent without an
+     * id gets a random one.
      */
     public Event id(String value) {
         Attributes a = attributes;
@@ -353,6 +354,12 @@ public final class Event {
     /** Returns the CloudEvents type; null for a plain record. */
     public @Nullable String type() {
         return attributes == null ? null : attributes.type;
+    }
+
+    /** Returns the id that the program has given; null if the publisher makes one, or none. */
+    byte @Nullable [] givenId() {
+        String id = attributes == null ? null : attributes.id;
+        return id != null ? utf8(id) : EventHeaders.value(headers, ReservedHeaders.ID);
     }
 
     /** Returns the headers added with {@link #header}, without the CloudEvents attributes. */

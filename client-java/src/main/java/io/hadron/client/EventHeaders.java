@@ -144,7 +144,7 @@ final class EventHeaders {
         return value == null ? null : new String(value, UTF_8);
     }
 
-    private static byte @Nullable [] value(List<RecordHeader> headers, String name) {
+    static byte @Nullable [] value(List<RecordHeader> headers, String name) {
         for (int i = headers.size() - 1; i >= 0; i--) {
             if (headers.get(i).key().equals(name)) {
                 return headers.get(i).value();

@@ -12,12 +12,13 @@ public interface Partitioner {
     int ANY = -1;
 
     /**
-     * Chooses by the murmur2 hash of the key, like Apache Kafka. Events without a key go to any
-     * partition.
+     * Chooses by the murmur2 hash of the key, like Apache Kafka. An event without a key goes by the
+     * id that the program has given it, so that a pipeline sees its repeats in one partition. Other
+     * events go to any partition.
      */
     Partitioner KEY_HASH =
             (event, partitions) -> {
-                byte[] key = event.key();
+                byte[] key = event.key() != null ? event.key() : event.givenId();
                 return key == null ? ANY : KeyHash.partition(key, partitions);
             };
 

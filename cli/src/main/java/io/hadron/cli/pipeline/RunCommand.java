@@ -34,13 +34,13 @@ final class RunCommand extends PipelineCommand.OfPipeline {
     @Option(
             names = "--id",
             paramLabel = "ID",
-            description = "The id of the event. With unique: key, a repeated id starts nothing.")
+            description = "The id of the event. A repeat answers with the first instance.")
     private @Nullable String id;
 
     @Option(
             names = "--wait",
             description =
-                    "Print the outputs at the end. Exits 1 if the instance parks or does not end as DONE, 4 for a duplicate, and 5 if it goes on after --timeout.")
+                    "Print the outputs at the end. Exits 1 if the instance parks or does not end as DONE, 4 for a duplicate without a known first instance, and 5 if it goes on after --timeout.")
     private boolean wait;
 
     @Override

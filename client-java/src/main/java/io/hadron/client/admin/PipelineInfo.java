@@ -33,7 +33,7 @@ public record PipelineInfo(
      * @param unmatched events that matched no trigger, counted from feature level 7 on
      * @param waiting open instances that only wait for an event or a time
      * @param compensated instances that have ended after an {@code onFailure} stage took over
-     * @param duplicates events that started no instance, because their key had an open one
+     * @param duplicates triggers that repeated an id, or whose unique key had an open instance
      * @param unclaimed events of an awaited type that no instance took
      * @param keyedOpen open instances, if a revision in use has {@code unique} or awaits events;
      *     otherwise 0

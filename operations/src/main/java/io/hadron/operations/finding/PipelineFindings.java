@@ -125,10 +125,10 @@ final class PipelineFindings {
         }
     }
 
-    /** Only a pipeline with {@code unique: key} counts duplicates. */
+    /** Any pipeline counts repeated ids, but only one that finds keys can be {@code unique}. */
     private static String droppedTriggers(PipelineInfo pipeline) {
         long duplicates = pipeline.instances().duplicates();
-        return duplicates == 0
+        return duplicates == 0 || pipeline.instances().keyedOpen() == 0
                 ? ""
                 : " With unique: key, later triggers with a parked instance's key are dropped, such as the next runs of a schedule. The pipeline has dropped "
                         + Plural.of(duplicates, "duplicate")

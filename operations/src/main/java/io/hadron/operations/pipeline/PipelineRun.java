@@ -41,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -56,6 +57,12 @@ public final class PipelineRun {
     private static final int BUFFER_BYTES = 64 << 10;
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration PLACING = Duration.ofSeconds(10);
+
+    /** The newest instances among which the first one of a repeated id is sought. */
+    private static final int SEARCHED = 200;
+
+    /** A start without a wait gives the pipeline this long to tell whether its id is known. */
+    private static final Duration READING = Duration.ofMillis(100);
 
     private final Call call;
     private final String name;
@@ -96,7 +103,8 @@ public final class PipelineRun {
 
     /**
      * Publishes the event. The report has a failure unless the instance is done in time; its kind
-     * is UNAVAILABLE if the instance goes on.
+     * is UNAVAILABLE if the instance goes on. An event that repeats an id gets the instance of the
+     * first one.
      *
      * @param wait zero = return when the event is stored
      */
@@ -110,9 +118,60 @@ public final class PipelineRun {
         }
         String id = receipt.partition() + "/" + receipt.offset();
         RunResult result = RunResult.withoutInstance(name, id, "PUBLISHED");
+        if (!wait.isZero()) {
+            return orKnown(result, () -> follow(result, trigger, wait));
+        }
+        return mayBeRepeat(trigger) && hasNoInstance(id)
+                ? orKnown(result, () -> followFirst(id, trigger, wait))
+                : Report.of(result);
+    }
+
+    private boolean mayBeRepeat(Trigger trigger) {
+        return trigger.id() != null && !spec.is(PipelineFields.DEDUPE, Duration.ZERO);
+    }
+
+    /** Returns false if that is not known, as for a caller that may only publish. */
+    private boolean hasNoInstance(String id) {
+        Deadline deadline = Deadline.after(READING);
+        try {
+            while (admin().awaitEnd(name, id, Duration.ZERO, _ -> true).isEmpty()
+                    && !deadline.isOver()) {
+                LockSupport.parkNanos(POLL.toNanos() / 4);
+            }
+            return false;
+        } catch (HadronException e) {
+            return e.code() == ErrorCode.UNKNOWN_INSTANCE;
+        }
+    }
+
+    /** Answers for an event without an instance, with that of the event which it repeats. */
+    private Report<RunResult> followFirst(String id, Trigger trigger, Duration wait) {
+        List<InstanceInfo> same =
+                mayBeRepeat(trigger)
+                        ? newest(trigger.key(), SEARCHED).stream()
+                                .filter(info -> Objects.equals(info.event().key(), trigger.key()))
+                                .filter(info -> Objects.equals(info.event().id(), trigger.id()))
+                                .toList()
+                        : List.of();
+        // An instance does not tell its source, so of several none is known to be the first.
+        if (same.size() != 1) {
+            OperationFailure none = withoutInstance(id, trigger);
+            Report<RunResult> report = Report.of(RunResult.withoutInstance(name, id, NONE));
+            // Without a wait the call has done its job: the event is stored.
+            return wait.isZero()
+                    ? report.withNoteIf(true, "warning: " + none.text())
+                    : report.withFailure(none.afterEffect());
+        }
+        RunResult first = RunResult.of(name, same.getFirst(), null);
+        call.say(
+                "The event "
+                        + id
+                        + " is a duplicate, and has started nothing. Its id has the instance "
+                        + first.id()
+                        + ".");
         return wait.isZero()
-                ? Report.of(result)
-                : orKnown(result, () -> follow(result, trigger, wait));
+                ? Report.of(first)
+                : follow(first, new Trigger(trigger.key(), trigger.type(), null), wait);
     }
 
     /** The event is stored, so a failed step must still answer with the result so far. */
@@ -175,6 +234,7 @@ public final class PipelineRun {
 
     private Report<RunResult> follow(RunResult result, Trigger trigger, Duration wait) {
         String id = result.id();
+        Deadline deadline = Deadline.after(wait);
         AwaitedInstance instance;
         try {
             instance =
@@ -185,10 +245,10 @@ public final class PipelineRun {
             if (e.code() != ErrorCode.UNKNOWN_INSTANCE) {
                 throw e;
             }
-            RunResult none = RunResult.withoutInstance(name, id, NONE);
+            long leftMs = Math.max(1, (deadline.nanos() - System.nanoTime()) / 1_000_000);
             return orKnown(
-                    none,
-                    () -> Report.of(none).withFailure(withoutInstance(id, trigger).afterEffect()));
+                    RunResult.withoutInstance(name, id, NONE),
+                    () -> followFirst(id, trigger, Duration.ofMillis(leftMs)));
         }
         if (instance == null) {
             return goesOn(
@@ -354,7 +414,7 @@ public final class PipelineRun {
     private OperationFailure withoutInstance(String id, Trigger trigger) {
         String key = trigger.key();
         boolean unique = key != null && spec.is(PipelineFields.UNIQUE, true);
-        InstanceInfo first = key != null && unique ? otherOf(key) : null;
+        InstanceInfo first = unique ? newest(key, 1).stream().findFirst().orElse(null) : null;
         if (first != null) {
             return new OperationFailure(
                     FailureKind.CONFLICT,
@@ -367,7 +427,7 @@ public final class PipelineRun {
                     show(first.id()));
         }
         String gone = "has ended, and the pipeline's history has not kept its instance";
-        return unique
+        return unique || mayBeRepeat(trigger)
                 ? new OperationFailure(
                         FailureKind.CONFLICT,
                         "the event " + id + " is a duplicate, or its run " + gone,
@@ -378,21 +438,14 @@ public final class PipelineRun {
                         "Read the streams of its outputs. For later runs, raise history in the pipeline's document.");
     }
 
-    /** Returns the newest instance of a key; null if there is none that the caller may see. */
-    private @Nullable InstanceInfo otherOf(String key) {
+    /** Returns the newest instances that the caller may see: of a key, or else of any. */
+    private List<InstanceInfo> newest(@Nullable String key, int limit) {
+        InstanceFilter filter = key == null ? InstanceFilter.ALL : InstanceFilter.ALL.withKey(key);
         try {
             return new InstanceSearch(call, name)
-                            .newest(
-                                    new InstanceQuery(
-                                            InstanceFilter.ALL.withKey(key),
-                                            InstanceScope.ANY,
-                                            null),
-                                    1)
-                            .stream()
-                            .findFirst()
-                            .orElse(null);
+                    .newest(new InstanceQuery(filter, InstanceScope.ANY, null), limit);
         } catch (HadronException.Unauthorized e) {
-            return null;
+            return List.of();
         }
     }
 

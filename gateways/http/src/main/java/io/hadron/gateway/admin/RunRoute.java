@@ -20,8 +20,7 @@ final class RunRoute {
             Param.text(
                     "type", "The type of the event. The default is the pipeline's only trigger.");
     private static final Param<String> ID =
-            Param.text(
-                    "id", "The id of the event. With unique: key, a repeated id starts nothing.");
+            Param.text("id", "The id of the event. A repeat answers with the first instance.");
     private static final Param<Duration> TIME =
             Param.duration(
                     "wait",

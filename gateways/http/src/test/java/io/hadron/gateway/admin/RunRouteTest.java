@@ -89,13 +89,11 @@ class RunRouteTest {
                                                 .output(
                                                         "o",
                                                         Event.record(null, task.root().id())))) {
-            assertThat(
-                            http.post(pipeline + "/run?key=b&id=e1&wait=60s", "1")
-                                    .ok()
-                                    .at("/outputs/a.o/value")
-                                    .asText())
-                    .isEqualTo("e1");
-            http.post(pipeline + "/run?key=b&id=e1&wait=60s", "1").error(409);
+            JsonNode first = http.post(pipeline + "/run?key=b&id=e1&wait=60s", "1").ok();
+            assertThat(first.at("/outputs/a.o/value").asText()).isEqualTo("e1");
+            JsonNode repeated = http.post(pipeline + "/run?key=b&id=e1&wait=60s", "1").ok();
+            assertThat(repeated.path("id").asText()).isEqualTo(first.path("id").asText());
+            assertThat(repeated.at("/outputs/a.o/value").asText()).isEqualTo("e1");
             Reply parked = http.post(pipeline + "/run?key=c&wait=60s", "bad");
             parked.error(409);
             assertThat(parked.json().at("/error/outcome").asText()).isEqualTo("UNKNOWN");
