@@ -2,11 +2,16 @@ package io.hadron.control.pipeline;
 
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.pipeline.model.EventIdentity;
+import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.StartContext;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
+import io.hadron.proto.batch.ReservedHeaders;
+import io.hadron.proto.batch.UnwrappedRecord;
 import io.hadron.proto.batch.WorkIds;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +72,11 @@ final class EventIntake {
     }
 
     /** Adds what the instance of a trigger needs. */
-    Events.Found trigger(Events.Found event, RecordView record, PipelineView view) {
+    Events.Found trigger(Events.Found copy, RecordView record, PipelineView view) {
+        Events.Found event =
+                view.graph().rules().hasSafeDefaults() && view.pipeline.dedupeMs() > 0
+                        ? withId(copy, record, view.name())
+                        : copy;
         long tenant = Events.tenant(record, view.graph().spec().tenants());
         return identified(
                 tenant == 0
@@ -79,6 +88,28 @@ final class EventIntake {
                                                         tenant, null, false, KeyRenewals.NONE)),
                                 event.bytes()),
                 record);
+    }
+
+    /**
+     * Adds the hashes by which the pipeline knows a repeat. An operator's redrive of one of its own
+     * letters is no repeat of the letter's event.
+     */
+    private static Events.Found withId(Events.Found copy, RecordView record, String pipeline) {
+        // A pipeline without triggers gets a structured CloudEvent as it is stored.
+        RecordView named = record instanceof UnwrappedRecord ? record : UnwrappedRecord.of(record);
+        ByteBuffer given = named.header(ReservedHeaders.ID);
+        if (given == null || !given.hasRemaining()) {
+            return copy;
+        }
+        InputEvent hashes = copy.event().id() != 0 ? copy.event() : Events.keyOf(record);
+        long id = hashes.id() != 0 ? hashes.id() : Events.id(named);
+        String letter = Events.text(record, ReservedHeaders.REDRIVEN_FROM);
+        if (letter != null
+                && String.valueOf(Events.text(record, ReservedHeaders.INSTANCE))
+                        .startsWith(pipeline + "/")) {
+            id ^= Events.hash(letter.getBytes(StandardCharsets.UTF_8));
+        }
+        return new Events.Found(copy.event().withId(id, hashes.keyCheck()), copy.bytes());
     }
 
     Events.Found identified(Events.Found event, RecordView record) {

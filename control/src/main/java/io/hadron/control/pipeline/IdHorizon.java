@@ -1,7 +1,6 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.state.input.TriggerIds;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -43,7 +42,7 @@ final class IdHorizon {
             writer.step(new PipelineInput.CloseIds(id));
         }
         while (!ids.isEmpty()) {
-            long expiresMs = ids.oldestMs() + dedupeMs(view);
+            long expiresMs = ids.oldestMs() + view.pipeline.dedupeMs();
             boolean due = expiresMs <= writer.nowMs();
             if (due && expiresMs > dueMs) {
                 dueMs = writer.nowMs();
@@ -61,15 +60,10 @@ final class IdHorizon {
     /** Returns why a repeated trigger could start an instance, or null. */
     @Nullable String problem(PipelineView view) {
         long evictedMs = view.triggerIds().evictedMs();
-        return evictedMs == 0 || evictedMs + dedupeMs(view) <= writer.nowMs()
+        return evictedMs == 0 || evictedMs + view.pipeline.dedupeMs() <= writer.nowMs()
                 ? null
                 : "a trigger from before "
                         + Instant.ofEpochMilli(evictedMs)
                         + " would start again if it is repeated, because the ids of triggers fill their part of the node's heap. Shorten dedupe, or raise HADRON_HEAP";
-    }
-
-    private static long dedupeMs(PipelineView view) {
-        PipelineSpec spec = view.graph().spec();
-        return spec.unique() ? spec.events().dedupeOrDefault().toMillis() : 0;
     }
 }

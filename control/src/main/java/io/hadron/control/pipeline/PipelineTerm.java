@@ -373,6 +373,7 @@ public final class PipelineTerm {
         followLevel();
         long wakeMs = writer.pace.beginTurn();
         limits.beginTurn();
+        writer.step(new PipelineInput.RetainInput(partition.spec().retention().time()));
         writer.step(new PipelineInput.TimePassed(writer.services.clock().wallAheadMs()));
 
         boolean held = false;

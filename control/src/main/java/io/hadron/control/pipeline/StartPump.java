@@ -73,6 +73,7 @@ final class StartPump implements InputReader.Receiver {
 
     private List<TypePattern> triggers = List.of();
     private long revision;
+    private long dedupeMs;
 
     /** The offsets that {@link #found} covers. */
     private long from;
@@ -251,8 +252,9 @@ final class StartPump implements InputReader.Receiver {
 
     private void pump(PipelineView view) {
         writer.step(new PipelineInput.ShortenHistory(id, view.historyWithin(part(HISTORY_SHARE))));
-        if (view.graph().revision() != revision) {
+        if (view.graph().revision() != revision || view.pipeline.dedupeMs() != dedupeMs) {
             revision = view.graph().revision();
+            dedupeMs = view.pipeline.dedupeMs();
             triggers = view.graph().spec().triggers().stream().map(TypePattern::parse).toList();
             forget();
         }

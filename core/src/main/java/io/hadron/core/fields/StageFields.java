@@ -159,7 +159,7 @@ public final class StageFields {
                     .onlyIf(StageSpec::hasOwnWithin)
                     .since(FeatureLevel.HANDLERS, "retry.within")
                     .doc(
-                            "After this time from the stage's begin, later counts as a failed attempt.");
+                            "After this time from a task's first later, without pauses, later counts as a failed attempt.");
 
     public static final LimitFields LIMIT = LimitFields.in(STAGE, StageSpec::limit, "tasks");
     public static final FieldTable<RepeatSpec> REPEAT =

@@ -134,8 +134,14 @@ public record PipelineSpec(
     /** Tells whether only {@link FeatureLevel#SAFE_DEFAULTS} can store the pipeline. */
     public boolean needsChoices() {
         return !choices.equals(PipelineChoices.NONE)
-                || Duration.ZERO.equals(events.dedupe())
+                || hasNewerDedupe()
                 || stages.stream().anyMatch(stage -> stage.onUnknown() == OnUnknown.FAIL);
+    }
+
+    /** Tells whether {@code dedupe} is zero, or stands without {@code unique}. */
+    public boolean hasNewerDedupe() {
+        Duration dedupe = events.dedupe();
+        return dedupe != null && (dedupe.isZero() || !unique);
     }
 
     /** Tells whether the pipeline needs {@link FeatureLevel#WORKFLOWS}. */
@@ -198,7 +204,10 @@ public record PipelineSpec(
 
     /** Tells whether the pipeline needs {@link FeatureLevel#OUTCOMES}. */
     public boolean needsOutcomes() {
-        return !events.equals(EventRules.NONE)
+        // A dedupe alone must not turn a plain pipeline into a workflow.
+        return (unique && events.dedupe() != null)
+                || !events.cancelOn().isEmpty()
+                || events.earlyEvents() != null
                 || stages.stream().anyMatch(StageSpec::needsOutcomes);
     }
 

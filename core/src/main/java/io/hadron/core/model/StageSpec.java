@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param onFailure the stage runs only if one of these stages is given up
  * @param uses outputs that this stage gets if they exist; it waits for their stages as for {@code
  *     after}
- * @param within how long after the stage's begin a handler may postpone it without an attempt
+ * @param within how long a handler may postpone a task without an attempt, from its first later
  * @param repeat null unless the stage ends a loop
  * @param call null unless another pipeline does the stage. Its outputs are results of that pipeline
  * @param limit null = tasks start as soon as a worker has room

@@ -11,10 +11,13 @@ import io.hadron.core.pipeline.decide.DefiniteTaskResult;
 import io.hadron.core.pipeline.decide.PipelineInput;
 import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.decide.RetryChoice;
+import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.InputEvent;
+import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineEntry.Order;
 import io.hadron.core.pipeline.model.PipelineRules;
+import io.hadron.core.pipeline.model.StartContext;
 import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.view.InstanceView;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -57,6 +60,30 @@ class FlowRig extends Rig {
         rig.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
         rig.trigger(1);
         return rig;
+    }
+
+    /** Returns a rig with the rules of a generation, and no instance. */
+    static FlowRig with(PipelineRules rules, boolean letters, String... stages) {
+        FlowRig rig = new FlowRig(stages);
+        rig.define(10, letters, stages);
+        rig.step(new PipelineInput.RaiseRules(rules));
+        return rig;
+    }
+
+    void upgrade() {
+        step(new PipelineInput.RaiseRules(PipelineRules.SAFE_DEFAULTS));
+    }
+
+    /** Starts an instance by a call. Its event has the id 7. */
+    void call() {
+        long offset = view().head();
+        var caller = new CallAddress("parent", 0, offset, "a", -1, offset + 1);
+        InputEvent event =
+                new InputEvent(offset, 1, 0, 0, false, 4, 1, 7, null)
+                        .with(new StartContext(0, caller, false, KeyRenewals.NONE));
+        step(
+                new PipelineInput.RangeRead(
+                        ID, offset, offset + 1, List.of(event), List.of(bytes("root")), 0));
     }
 
     @Override
@@ -288,7 +315,7 @@ class FlowRig extends Rig {
         }
     }
 
-    private static List<Object> derived(PipelineMachine machine) {
+    static List<Object> derived(PipelineMachine machine) {
         PipelineView view = machine.view().pipeline(ID);
         return List.of(
                 machine.neededFrom(),

@@ -107,6 +107,7 @@ class PipelineFormatTest {
                                                 && kind != PipelineEntry.OfEvents.class
                                                 && kind != PipelineEntry.OfRows.class
                                                 && kind != PipelineEntry.OfHandlers.class
+                                                && kind != PipelineEntry.OfDefaults.class
                                                 && kind != PipelineEntry.Unmatched.class)
                                 .toList());
         assertThat(PipelineLogCodec.entries(bytes("70000000000d01020e07030f0704")))

@@ -3,7 +3,7 @@ package io.hadron.core.pipeline;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random graphs under random reports, orders and fail-overs, while the feature level rises to 13.
+ * Random graphs under random reports, orders and fail-overs, while the feature level rises to 20.
  */
 class RandomOutcomesTest {
     private static final long FIRST = Long.getLong("hadron.outcomes.seed", 1);

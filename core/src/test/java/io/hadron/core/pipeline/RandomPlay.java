@@ -21,9 +21,9 @@ import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.view.InstanceView;
-import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.pipeline.view.PipelinesView;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -41,6 +41,10 @@ final class RandomPlay {
     private static final class Job {
         final AssignedTask task;
         final Key key;
+
+        /** The task may end only with a result, a reject or an operator's word. */
+        final boolean guarded;
+
         ConnectedWorker worker;
         long token;
         StageSpec spec;
@@ -57,6 +61,10 @@ final class RandomPlay {
             worker = task.worker();
             token = task.token();
             spec = task.spec();
+            guarded =
+                    spec.parksUnknown()
+                            || (task.graph().rules().hasSafeDefaults()
+                                    && !task.graph().flow.recovering.isEmpty());
         }
     }
 
@@ -67,7 +75,7 @@ final class RandomPlay {
     private final List<Job> jobs = new ArrayList<>();
     private PipelineMachine follower = PipelineMachine.create();
 
-    /** The work with {@code onUnknown: park} that a handler has begun. */
+    /** The guarded work that a handler has begun. */
     private final Set<Key> begun = new HashSet<>();
 
     private final Set<Key> definite = new HashSet<>();
@@ -91,12 +99,17 @@ final class RandomPlay {
 
     void run() {
         int rise = oneIn(2) ? 0 : random.nextInt(200);
+        int safeFrom = rise + random.nextInt(600);
         rig.step(new PipelineInput.RaiseRules(PipelineRules.DELAYS));
         rig.step(revisions.next(rise == 0));
         rig.seal();
         for (int step = 0; step < 600; step++) {
             if (step >= rise) {
                 rig.step(new PipelineInput.RaiseRules(PipelineRules.OUTCOMES));
+            }
+            if (step >= safeFrom) {
+                rig.upgrade();
+                rig.step(new PipelineInput.RetainInput(Duration.ofMinutes(2)));
             }
             act();
             if (oneIn(60)) {
@@ -272,7 +285,7 @@ final class RandomPlay {
             rig.seal();
         }
         job.begun = true;
-        if (job.spec.parksUnknown()) {
+        if (job.guarded) {
             begun.add(job.key);
         }
     }
@@ -459,25 +472,13 @@ final class RandomPlay {
             assertThat(ByteBuffer.wrap(Rig.snapshot(other)))
                     .as("snapshot")
                     .isEqualTo(ByteBuffer.wrap(snapshot));
-            assertThat(derived(other)).isEqualTo(derived(rig.machine));
+            assertThat(FlowRig.derived(other)).isEqualTo(FlowRig.derived(rig.machine));
         }
         StageCounts.check(rig.view(), stored());
     }
 
     private PartitionPipeline stored() {
         return restore(Rig.snapshot(rig.machine)).view().pipeline(ID).pipeline;
-    }
-
-    private static List<Object> derived(PipelineMachine machine) {
-        PipelineView view = machine.view().pipeline(ID);
-        return List.of(
-                machine.neededFrom(),
-                view.counts(),
-                view.flowCounts(),
-                view.heldBytes(),
-                view.openBytes(),
-                view.historyBytes(),
-                view.waits().nextEndMs());
     }
 
     private static PipelineMachine restore(byte[] snapshot) {

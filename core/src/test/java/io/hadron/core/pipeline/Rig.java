@@ -111,9 +111,13 @@ class Rig {
                         stages,
                         unique,
                         EventRules.NONE);
+        define(spec);
+    }
+
+    final void define(PipelineSpec spec) {
         var meta = new ObjectMeta(ID, ++revision, Labels.NONE, null, 0, 0);
         var info = new PipelineInfo(meta, QualifiedName.parse("n/p"), new ObjectId(2), spec);
-        step(new PipelineInput.Define(info, letters ? TARGET : null, 0));
+        step(new PipelineInput.Define(info, spec.deadLetter() == null ? null : TARGET, 0));
     }
 
     PipelineStep step(PipelineInput input) {

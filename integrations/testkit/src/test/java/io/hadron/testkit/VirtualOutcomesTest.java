@@ -120,7 +120,7 @@ class VirtualOutcomesTest extends LocalTest {
         stages(
                 "",
                 "{name: a, outputs: [{name: all, many: true}]}",
-                "{name: b, each: a.all, retry: {maxAttempts: 1}}",
+                "{name: b, each: a.all, retry: {maxAttempts: 1, onUnknown: fail}}",
                 "{name: undo, onFailure: [b]}");
         Event item = Event.record(null, "v");
         work("a", _ -> StageOutcome.done().outputs("all", List.of(item, item)));
@@ -142,7 +142,7 @@ class VirtualOutcomesTest extends LocalTest {
     void anUnknownOutcomeWaitsForItsResolution() {
         stages(
                 "",
-                "{name: ship, retry: {onUnknown: park}, outputs: [{name: o, stream: out}]}",
+                "{name: ship, outputs: [{name: o, stream: out}]}",
                 "{name: refund, onFailure: [ship]}");
         work("ship", VirtualOutcomesTest::crash);
         note("refund", _ -> StageOutcome.done());

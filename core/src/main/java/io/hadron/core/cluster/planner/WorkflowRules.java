@@ -220,12 +220,6 @@ public final class WorkflowRules {
                     "earlyEvents would keep nothing: no event is awaited",
                     "add a stage with 'await.types', or remove 'earlyEvents'");
         }
-        if (events.dedupe() != null && !spec.unique()) {
-            invalid(
-                    "spec.dedupe",
-                    "dedupe has no effect without 'unique: key'",
-                    "add 'unique: key', or remove 'dedupe'");
-        }
     }
 
     private static Optional<String> overlap(Map<String, TypePattern> patterns, TypePattern other) {

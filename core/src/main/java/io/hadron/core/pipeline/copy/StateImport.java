@@ -8,6 +8,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.CopyEntry;
 import io.hadron.core.pipeline.model.CopyItem;
+import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.state.CopyHeaderCodec;
 import io.hadron.core.pipeline.state.OpenLogRecord;
 import io.hadron.core.pipeline.state.PartitionPipeline;
@@ -216,15 +217,20 @@ public final class StateImport {
                     require(
                             TriggerIdSegment.read(in).isWellFormed(),
                             "ids are too many or out of order");
-            case END -> checkHead(in, page);
+            case END -> checkHead(next, page);
             case GONE, BEGIN -> require(in.atEnd(), "an item has the wrong size");
             case PAYLOAD -> expected.remove();
         }
         return List.of();
     }
 
-    private void checkHead(ByteReader in, CopyPage page) {
+    private void checkHead(CopyItem end, CopyPage page) {
+        ByteReader in = new ByteReader(end.bytes());
         if (!in.atEnd()) {
+            requireLevel(
+                    CopyHeaderCodec.graphs(new ByteReader(end.bytes())).stream()
+                            .anyMatch(graph -> graph.spec().needsChoices()),
+                    FeatureLevel.SAFE_DEFAULTS);
             long head = CopyHeaderCodec.inputHead(in, pipeline);
             TriggerIds.Kept _ = TriggerIds.Kept.read(in);
             require(in.atEnd() && head <= page.inputEnd(), "the head does not fit its round");
@@ -299,12 +305,16 @@ public final class StateImport {
         return Objects.requireNonNull(pipeline.following());
     }
 
-    /** A replica of an older version could not read the item. */
     private void requireLevel(boolean needsHandlerRules) {
+        requireLevel(needsHandlerRules, FeatureLevel.HANDLERS);
+    }
+
+    /** A replica of an older version could not read the item. */
+    private void requireLevel(boolean needed, int level) {
         require(
-                !needsHandlerRules || pipeline.rules().sparesHealthyWork(),
+                !needed || pipeline.rules().isAtLeast(PipelineRules.at(level)),
                 "it needs feature level "
-                        + FeatureLevel.HANDLERS
+                        + level
                         + "; raise the level with: hadron cluster upgrade");
     }
 

@@ -66,7 +66,7 @@ record FailureDecider(OpenLogRecord record, MachineClock clock) {
         boolean harmless = false;
         if (!run.instance.graph().rules().sparesHealthyWork()) {
             reason = Postponement.unsupported(reason);
-        } else if (now - run.sinceMs() >= run.spec().within().toMillis()) {
+        } else if (waitedMs(offer) >= run.spec().within().toMillis()) {
             reason = Postponement.overdue("retry.within", reason);
             harmless =
                     sole
@@ -95,6 +95,17 @@ record FailureDecider(OpenLogRecord record, MachineClock clock) {
         if (harmless && run.isCurrent() && run.state() == StageRun.State.READY) {
             mark(offer.ref(), Fact.HARMLESS);
         }
+    }
+
+    /** Returns the time that counts towards {@code retry.within}. */
+    private long waitedMs(TaskOffer offer) {
+        StageRun run = offer.run;
+        if (!run.instance.graph().rules().hasSafeDefaults()) {
+            return clock.nowMs() - run.sinceMs();
+        }
+        return run.is(StageRunFlag.POSTPONED)
+                ? offer.worker.pool.pipeline.clock.runningMs(run.sinceMs(), clock.nowMs())
+                : 0;
     }
 
     /**

@@ -9,21 +9,33 @@ import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.PipelineState;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** Decides when ended instances have had their {@code historyTime}. */
+/**
+ * Decides when ended instances have had their {@code historyTime}. Without that field they have the
+ * {@code retention.time} of the input, unless their work may go on.
+ */
 final class HistoryExpiry {
     // Each expiry costs a snapshot, so those of a busy pipeline are gathered.
     private static final int STEPS = 32;
     private static final long LEAST_STEP_MS = 1_000;
     private static final long LONGEST_STEP_MS = 60_000;
 
+    /** A client that waits for an instance needs some time to fetch its end and its outputs. */
+    private static final long LEAST_DEFAULT_MS = 10_000;
+
     private final PipelineState state;
     private final OpenLogRecord record;
     private final MachineClock clock;
     private final Map<ObjectId, Long> lastMs = new TreeMap<>();
+
+    /** No finished instance has ended before this time. It saves a search in each turn. */
+    private final Map<ObjectId, Long> oldestMs = new TreeMap<>();
+
+    /** The default of {@code historyTime}; 0 = there is none. */
+    private long defaultMs;
 
     HistoryExpiry(PipelineState state, OpenLogRecord record, MachineClock clock) {
         this.state = state;
@@ -31,25 +43,43 @@ final class HistoryExpiry {
         this.clock = clock;
     }
 
+    void retainInput(@Nullable Duration time) {
+        defaultMs = time == null ? 0 : Math.max(LEAST_DEFAULT_MS, time.toMillis());
+    }
+
     void expire() {
         for (PartitionPipeline pipeline : state.pipelines().values()) {
             if (dueMs(pipeline) <= clock.nowMs()) {
-                long endedByMs =
-                        clock.nowMs()
-                                - Objects.requireNonNull(
-                                                pipeline.graph().spec().end().historyTime())
-                                        .toMillis();
-                Set<PipelineInstance> history = pipeline.instances.history();
-                int expired =
-                        (int)
-                                history.stream()
-                                        .takeWhile(ended -> ended.timeMs() <= endedByMs)
-                                        .count();
-                record.decide(
-                        new PipelineEntry.HistoryExpired(pipeline.id, history.size() - expired));
+                Duration written = pipeline.graph().spec().end().historyTime();
+                if (written != null) {
+                    expireAll(pipeline, clock.nowMs() - written.toMillis());
+                } else {
+                    expireFinished(pipeline, clock.nowMs() - defaultMs);
+                }
                 lastMs.put(pipeline.id, clock.nowMs());
             }
         }
+    }
+
+    private void expireAll(PartitionPipeline pipeline, long endedByMs) {
+        Set<PipelineInstance> history = pipeline.instances.history();
+        int expired =
+                (int) history.stream().takeWhile(ended -> ended.timeMs() <= endedByMs).count();
+        record.decide(new PipelineEntry.HistoryExpired(pipeline.id, history.size() - expired));
+    }
+
+    private void expireFinished(PartitionPipeline pipeline, long endedByMs) {
+        if (oldestFinishedMs(pipeline) <= endedByMs) {
+            record.decide(new PipelineEntry.HistoryAged(pipeline.id, endedByMs));
+        }
+        oldestMs.put(pipeline.id, oldestFinishedMs(pipeline));
+    }
+
+    private long oldestFinishedMs(PartitionPipeline pipeline) {
+        return pipeline.instances
+                .finished()
+                .mapToLong(PipelineInstance::timeMs)
+                .reduce(clock.nowMs(), Math::min);
     }
 
     /** Returns the machine's time of the next expiry, or {@link Long#MAX_VALUE}. */
@@ -62,15 +92,24 @@ final class HistoryExpiry {
     }
 
     private long dueMs(PartitionPipeline pipeline) {
-        Duration time = pipeline.graph().spec().end().historyTime();
-        if (time == null
+        Duration written = pipeline.graph().spec().end().historyTime();
+        boolean ages =
+                defaultMs > 0
+                        && state.rules().hasSafeDefaults()
+                        && pipeline.instances.hasFinished();
+        if ((written == null && !ages)
                 || pipeline.following() != null
                 || pipeline.instances.history().isEmpty()) {
             return Long.MAX_VALUE;
         }
-        long stepMs = Math.clamp(time.toMillis() / STEPS, LEAST_STEP_MS, LONGEST_STEP_MS);
-        return Math.max(
-                pipeline.instances.history().iterator().next().timeMs() + time.toMillis(),
-                lastMs.getOrDefault(pipeline.id, 0L) + stepMs);
+        long fromMs = pipeline.instances.history().iterator().next().timeMs();
+        if (written == null) {
+            // An upgrade, a promotion and a restore delete nothing.
+            fromMs = Math.max(fromMs, pipeline.clock.sinceMs());
+            fromMs = Math.max(fromMs, oldestMs.getOrDefault(pipeline.id, 0L));
+        }
+        long keptMs = written == null ? defaultMs : written.toMillis();
+        long stepMs = Math.clamp(keptMs / STEPS, LEAST_STEP_MS, LONGEST_STEP_MS);
+        return Math.max(fromMs + keptMs, lastMs.getOrDefault(pipeline.id, 0L) + stepMs);
     }
 }

@@ -11,6 +11,7 @@ import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.view.ListHeapBudget;
 import io.hadron.core.pipeline.view.PayloadMove;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -297,4 +298,10 @@ public sealed interface PipelineInput {
 
     /** See {@link PipelineEntry.Paced}. From feature level 16 on. */
     record Pace(ObjectId pipeline, int mostRunning) implements PipelineInput {}
+
+    /**
+     * The {@code retention.time} of the input, which is the default of {@code historyTime} from
+     * feature level 20 on. It is not stored, so each leader needs it.
+     */
+    record RetainInput(@Nullable Duration time) implements PipelineInput {}
 }

@@ -4,6 +4,8 @@ import io.hadron.core.limit.LimitKey;
 import io.hadron.core.limit.LimitShare;
 import io.hadron.core.machine.MachineClock;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.PipelineChoices;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.pipeline.copy.StateImport;
 import io.hadron.core.pipeline.model.CopyEntry;
@@ -152,7 +154,8 @@ public final class PipelineLeader {
             case PipelineInput.ForgetIds in ->
                     record.decideLazily(new PipelineEntry.IdsForgotten(in.pipeline(), in.early()));
             case PipelineInput.Identify in -> record.decide(in.entry());
-            case PipelineInput.SetPaused in -> orders.pause(in);
+            case PipelineInput.SetPaused in -> pause(in);
+            case PipelineInput.RetainInput in -> history.retainInput(in.time());
             case PipelineInput.Define in -> define(in, driverMs);
             case PipelineInput.Restore in -> {
                 intake.raiseRules(PipelineRules.DELAYS, driverMs);
@@ -174,6 +177,14 @@ public final class PipelineLeader {
         return step;
     }
 
+    private void pause(PipelineInput.SetPaused input) {
+        boolean changes = state.require(input.pipeline()).isPaused() != input.paused();
+        orders.pause(input);
+        if (changes && state.rules().hasSafeDefaults()) {
+            record.decide(new PipelineEntry.PauseTimed(input.pipeline(), clock.nowMs()));
+        }
+    }
+
     private void define(PipelineInput.Define input, long driverMs) {
         PipelineInfo info = input.info();
         if (!state.isNewer(info.id(), info.meta().revision())) {
@@ -189,12 +200,15 @@ public final class PipelineLeader {
         } else if (info.spec().isWorkflow()) {
             intake.raiseRules(PipelineRules.DELAYS, driverMs);
         }
+        // Only the planner needs the choices, and a copy with them would need feature level 20.
+        PipelineSpec spec = info.spec().withMirror(false);
         record.decide(
                 new PipelineEntry.Defined(
                         info.id(),
                         info.name().toString(),
                         info.meta().revision(),
-                        info.spec().withMirror(false),
+                        spec.with(
+                                spec.ordering(), spec.start(), spec.stages(), PipelineChoices.NONE),
                         input.deadLetter(),
                         input.start(),
                         clock.nowMs()));

@@ -60,7 +60,9 @@ record StartDecider(PipelineState state, OpenLogRecord record, MachineClock cloc
                         case FIRST -> new Upgraded(driverMs, clock.nowMs());
                         case DELAYS -> new PipelineEntry.Safeguarded();
                         case OUTCOMES -> new PipelineEntry.RowsBegun();
-                        case ROWS, HANDLERS -> new PipelineEntry.HandlerRulesBegun();
+                        case ROWS -> new PipelineEntry.HandlerRulesBegun();
+                        case HANDLERS, SAFE_DEFAULTS ->
+                                new PipelineEntry.SafeDefaultsBegun(clock.nowMs());
                     });
         }
     }

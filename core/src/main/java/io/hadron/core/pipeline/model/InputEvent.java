@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param dueMs the end of the event's delay; 0 = none
  * @param truncated the event is too large, and its bytes lack the value
  * @param size of its bytes
- * @param keyCheck 64 bits of the SHA-256 of the key, in a pipeline that finds instances by key; 0 =
- *     unknown
- * @param id 64 bits of the SHA-256 of the CloudEvents source and id, in such a pipeline; 0 = none
+ * @param keyCheck 64 bits of the SHA-256 of the key, if the event has an id or its pipeline finds
+ *     instances by key; 0 = unknown
+ * @param id 64 bits of the SHA-256 of the CloudEvents source and id, in a pipeline that finds
+ *     instances by key or drops repeated triggers; 0 = none
  * @param identity null for a record without an origin, and for an awaited event
  * @param context null for an event without a tenant and a caller
  */
@@ -66,6 +67,21 @@ public record InputEvent(
     public InputEvent with(EventIdentity known) {
         return new InputEvent(
                 offset, keyHash, hops, dueMs, truncated, size, keyCheck, id, known, context);
+    }
+
+    /** Returns the event with the two hashes by which its repeats are known. */
+    public InputEvent withId(long newId, long newKeyCheck) {
+        return new InputEvent(
+                offset,
+                keyHash,
+                hops,
+                dueMs,
+                truncated,
+                size,
+                newKeyCheck,
+                newId,
+                identity,
+                context);
     }
 
     /** Returns the event as it is stored before {@link PipelineEntry.Safeguarded}. */

@@ -292,4 +292,19 @@ public sealed interface PipelineEntry {
 
     /** As {@link Forgotten}, after {@code historyTime}. The payloads should leave the log too. */
     record HistoryExpired(ObjectId pipeline, int kept) implements OfHandlers {}
+
+    /** The entries of feature level 20. */
+    sealed interface OfDefaults extends PipelineEntry {}
+
+    /** The rules of feature level 20 apply from here on, also to the open instances. */
+    record SafeDefaultsBegun(long atMs) implements OfDefaults {}
+
+    /** The time of the {@link PauseChanged} before it. */
+    record PauseTimed(ObjectId pipeline, long atMs) implements OfDefaults {}
+
+    /**
+     * The history forgets the instances that have ended by a time, except those whose work may go
+     * on. Their payloads should leave the log too.
+     */
+    record HistoryAged(ObjectId pipeline, long endedByMs) implements OfDefaults {}
 }

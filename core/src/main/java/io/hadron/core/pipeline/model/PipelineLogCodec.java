@@ -116,6 +116,7 @@ public final class PipelineLogCodec {
             case PipelineEntry.OfWorkflow e -> WorkflowEntryCodec.write(out, e);
             case PipelineEntry.OutcomeEntry e -> OutcomeEntryCodec.write(out, e);
             case PipelineEntry.OfHandlers e -> HandlerEntryCodec.write(out, e);
+            case PipelineEntry.OfDefaults e -> DefaultsEntryCodec.write(out, e);
             case EventRoutingEntry e -> EventEntryCodec.write(out, e);
             case CopyEntry e -> CopyEntry.write(out, e);
             case CallEntry e -> CallEntry.write(out, e);
@@ -258,6 +259,10 @@ public final class PipelineLogCodec {
             case HandlerEntryCodec.EXPIRED ->
                     new PipelineEntry.HistoryExpired(in.readObject(), in.readInt());
             case HandlerEntryCodec.DROPPED -> HandlerEntryCodec.readDropped(in, item);
+            case DefaultsEntryCodec.BEGUN,
+                    DefaultsEntryCodec.PAUSE_TIMED,
+                    DefaultsEntryCodec.AGED ->
+                    DefaultsEntryCodec.read(in, type);
             default -> WorkflowEntryCodec.read(in, type, item);
         };
     }

@@ -20,7 +20,10 @@ public enum PipelineRules {
     /** Feature level 16. Begins with {@link PipelineEntry.RowsBegun}. */
     ROWS(FeatureLevel.JOURNAL),
     /** Feature level 19. Begins with {@link PipelineEntry.HandlerRulesBegun}. */
-    HANDLERS(FeatureLevel.HANDLERS);
+    HANDLERS(FeatureLevel.HANDLERS),
+
+    /** Feature level 20. Begins with {@link PipelineEntry.SafeDefaultsBegun}. */
+    SAFE_DEFAULTS(FeatureLevel.SAFE_DEFAULTS);
 
     private static final List<PipelineRules> ALL = List.of(values());
 
@@ -84,5 +87,18 @@ public enum PipelineRules {
     /** A postponed task uses no attempt, and a handler that has returned is never compensated. */
     public boolean sparesHealthyWork() {
         return isAtLeast(HANDLERS);
+    }
+
+    /**
+     * Unless the document says otherwise, nothing acts on an unknown outcome, a repeated trigger
+     * starts nothing, and the history follows the input's retention.
+     */
+    public boolean hasSafeDefaults() {
+        return isAtLeast(SAFE_DEFAULTS);
+    }
+
+    /** A child whose compensation lacks {@code undoes} leaves no safe keys for a further one. */
+    public boolean guessesNoUndoing() {
+        return isAtLeast(SAFE_DEFAULTS);
     }
 }

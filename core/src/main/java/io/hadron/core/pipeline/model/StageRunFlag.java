@@ -29,7 +29,13 @@ public enum StageRunFlag {
     AT_MAX(4096),
 
     /** See {@link PipelineEntry.Fact#AHEAD}. */
-    AHEAD(8192);
+    AHEAD(8192),
+
+    /** A handler has postponed the run, which moved its {@code sinceMs}. From level 20 on. */
+    POSTPONED(16384),
+
+    /** A call has failed at feature level 20 or later, so its renewals rest on no guess. */
+    NO_GUESS(32768);
 
     public final int bit;
 

@@ -285,6 +285,10 @@ record AttemptApplier(PayloadRefCounts payloads, OutputLanes outputs) {
         run.set(StageRunFlag.INTERRUPTED, false);
         run.attempts--;
         run.sinceMs++;
+        if (pipeline.rules.hasSafeDefaults() && !run.is(StageRunFlag.POSTPONED)) {
+            run.set(StageRunFlag.POSTPONED, true);
+            run.sinceMs = Math.max(run.sinceMs, entry.atMs());
+        }
         run.state = StageRun.State.READY;
         run.dueMs = entry.dueMs();
         queue.add(run);

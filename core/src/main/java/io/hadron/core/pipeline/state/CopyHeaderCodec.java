@@ -7,6 +7,7 @@ import io.hadron.core.pipeline.model.ListCodec;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
 import io.hadron.core.rows.Rows;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -52,9 +53,14 @@ public final class CopyHeaderCodec {
         return scratch.input.head;
     }
 
+    /** Reads the revisions, with which that state begins. */
+    public static List<RevisionGraph> graphs(ByteReader in) {
+        return ListCodec.read(in, () -> RevisionGraph.readCopy(in));
+    }
+
     /** Replaces that state, and returns whether the source is paused. */
     static boolean read(ByteReader in, PartitionPipeline pipeline) {
-        for (RevisionGraph graph : ListCodec.read(in, () -> RevisionGraph.readCopy(in))) {
+        for (RevisionGraph graph : graphs(in)) {
             if (!pipeline.graphs.containsKey(graph.key)) {
                 pipeline.define(graph);
             }

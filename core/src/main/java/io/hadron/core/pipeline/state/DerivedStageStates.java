@@ -7,6 +7,7 @@ import io.hadron.core.pipeline.state.StageRun.State;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -18,8 +19,19 @@ public final class DerivedStageStates {
     private final WorkflowGraph graph;
     private final State[] states;
 
+    /** Finds the tasks whose results the stages that name them wait for. */
+    private final Predicate<StageRun> awaitsResult;
+
+    /** Such a task has kept a stage pending. */
+    private boolean held;
+
     public DerivedStageStates(PipelineInstance instance) {
+        this(instance, StageRun::awaitsResult);
+    }
+
+    private DerivedStageStates(PipelineInstance instance, Predicate<StageRun> awaitsResult) {
         this.instance = instance;
+        this.awaitsResult = awaitsResult;
         this.graph = instance.graph.flow;
         this.states = new State[instance.runs.length];
         for (int stage : graph.order) {
@@ -45,11 +57,18 @@ public final class DerivedStageStates {
         return Arrays.asList(states).contains(state);
     }
 
-    /** Returns the stages that may still run. A failure may be parked and retried. */
+    /**
+     * Returns the stages that may still run. A failure may be parked and retried. Rows are counted
+     * and indexed by this set, so it must not change when the feature level rises.
+     */
     BitSet left() {
+        State[] lasting =
+                held
+                        ? new DerivedStageStates(instance, StageRun::awaitsResultAtAnyLevel).states
+                        : states;
         BitSet left = new BitSet();
-        for (int stage = 0; stage < states.length; stage++) {
-            left.set(stage, states[stage] != State.DONE && states[stage] != State.SKIPPED);
+        for (int stage = 0; stage < lasting.length; stage++) {
+            left.set(stage, lasting[stage] != State.DONE && lasting[stage] != State.SKIPPED);
         }
         return left;
     }
@@ -123,10 +142,12 @@ public final class DerivedStageStates {
                 && (run.isActive() || (run.spec().call() != null && run.has(State.WAITING)))) {
             return true;
         }
-        return instance.graph.rules.tracksUnknownOutcomes()
-                && !hasEnded(stage)
-                && (isCalled(stage)
-                        || (run != null && run.tasks().stream().anyMatch(StageRun::awaitsResult)));
+        if (!instance.graph.rules.tracksUnknownOutcomes() || hasEnded(stage)) {
+            return false;
+        }
+        boolean unknown = run != null && run.tasks().stream().anyMatch(awaitsResult);
+        held |= unknown;
+        return unknown || isCalled(stage);
     }
 
     private boolean awaitsCancelledChildren() {

@@ -1,7 +1,6 @@
 package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.Invariant;
-import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.CallVerdict;
 import io.hadron.core.pipeline.model.InputEvent;
@@ -43,10 +42,8 @@ final class InstanceStartApplier {
                         continue;
                     }
                     boolean repeated = isRepeated(pipeline, event, entry.atMs());
-                    if (unique
-                            && (repeated
-                                    || pipeline.input.isDuplicate(event.offset())
-                                    || pipeline.keys.isOpen(event.keyHash(), event.keyCheck()))) {
+                    if ((repeated && (!belowHead || wasUndecided(pipeline, event)))
+                            || (unique && hasOpenKey(pipeline, event))) {
                         PayloadRef _ = payloads.next(event.size());
                         pipeline.count(PartitionPipeline.Count.DUPLICATES, 1);
                     } else {
@@ -83,10 +80,22 @@ final class InstanceStartApplier {
     }
 
     private static boolean isRepeated(PartitionPipeline pipeline, InputEvent event, long atMs) {
-        PipelineSpec spec = pipeline.graph().spec();
-        return spec.unique()
-                && !pipeline.triggerIds.add(
-                        event, atMs, spec.events().dedupeOrDefault().toMillis());
+        long dedupeMs = event.id() == 0 ? 0 : pipeline.dedupeMs();
+        return dedupeMs > 0 && !pipeline.triggerIds.add(event, atMs, dedupeMs);
+    }
+
+    /**
+     * Tells whether an event below the head has only waited for its transaction. A restore notes
+     * the end of its records as the last of the {@code keyIds}.
+     */
+    private static boolean wasUndecided(PartitionPipeline pipeline, InputEvent event) {
+        return pipeline.rules.hasSafeDefaults()
+                && pipeline.keyIds.higherKey(event.offset()) == null;
+    }
+
+    private static boolean hasOpenKey(PartitionPipeline pipeline, InputEvent event) {
+        return pipeline.input.isDuplicate(event.offset())
+                || pipeline.keys.isOpen(event.keyHash(), event.keyCheck());
     }
 
     private void start(PartitionPipeline pipeline, InputEvent event, long atMs) {

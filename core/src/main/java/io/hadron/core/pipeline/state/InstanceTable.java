@@ -20,6 +20,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +74,10 @@ public final class InstanceTable {
 
     private final InstanceSpiller spiller;
     private int behindKey;
+
+    /** The instances of the history that {@link PipelineInstance#mayGoOn}. */
+    private int unfinished;
+
     private @Nullable EventIdentity lastOrigin;
 
     InstanceTable(InstanceRows rows, InstanceSpiller spiller) {
@@ -91,6 +96,15 @@ public final class InstanceTable {
 
     public Set<PipelineInstance> history() {
         return Collections.unmodifiableSet(history);
+    }
+
+    /** Returns the instances of the history whose work is over. */
+    public Stream<PipelineInstance> finished() {
+        return history.stream().filter(ended -> !ended.mayGoOn());
+    }
+
+    public boolean hasFinished() {
+        return history.size() > unfinished;
     }
 
     public int running() {
@@ -355,6 +369,7 @@ public final class InstanceTable {
             case WAITING -> waiting--;
             case DONE, COMPENSATED, CANCELLED, DEAD_LETTERED -> {
                 history.remove(instance);
+                unfinished -= instance.mayGoOn() ? 1 : 0;
                 letters.remove(instance);
                 historyBytes -= instance.storedBytes();
                 historyHeapBytes -= instance.heapBytes();
@@ -380,6 +395,7 @@ public final class InstanceTable {
             case WAITING -> waiting++;
             case DONE, COMPENSATED, CANCELLED, DEAD_LETTERED -> {
                 history.add(instance);
+                unfinished += instance.mayGoOn() ? 1 : 0;
                 if (instance.phase == InstancePhase.DEAD_LETTERED && instance.flow != null) {
                     letters.add(instance);
                 }

@@ -78,7 +78,9 @@ public final class PartitionPipeline {
     public final InstanceAdmission admission = new InstanceAdmission(this);
     public final NoticeQueue notices;
     public final CallApplier calls = new CallApplier(this);
+    public final PipelineClock clock = new PipelineClock();
     final EndReporter ends = new EndReporter(this);
+    final HistoryApplier history = new HistoryApplier(this);
     final FailureApplier failures;
     final PayloadRefCounts payloads;
 
@@ -214,17 +216,15 @@ public final class PartitionPipeline {
     /** Packs the changed instances, and shortens the history. Follows every entry. */
     void settle() {
         packing.close();
-        shortenHistory(graph().spec().history());
+        history.shorten(graph().spec().history());
     }
 
-    void shortenHistory(int kept) {
-        PipelineInstance old;
-        while (following == null && (old = instances.expire(kept)) != null) {
-            old.blobs().forEach(payloads::release);
-            if (--old.graph.users == 0) {
-                dropUnusedGraphs();
-            }
-        }
+    /** Returns how long the id of a trigger is remembered; 0 = not at all. */
+    public long dedupeMs() {
+        PipelineSpec spec = graph().spec();
+        return spec.unique() || rules.hasSafeDefaults()
+                ? spec.events().dedupeOrDefault().toMillis()
+                : 0;
     }
 
     void park(StageRun run, long atMs, String reason) {

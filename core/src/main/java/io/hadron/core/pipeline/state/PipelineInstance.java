@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline.state;
 
 import io.hadron.core.machine.Invariant;
+import io.hadron.core.model.OnUnknown;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.pipeline.model.CallAddress;
 import io.hadron.core.pipeline.model.EventIdentity;
@@ -264,14 +265,11 @@ public final class PipelineInstance {
     /** Returns the id of a record that a run of the instance makes. Part of the stored format. */
     UUID workId(PartitionPipeline pipeline, int number, String record) {
         // Only a term from before feature level 14 has neither an origin nor a salt.
-        long origin =
-                identity != null
-                        ? identity.origin()
-                        : hasIdentity(pipeline) ? pipeline.keyForms.salt() : startedMs ^ keyHash;
+        long salt = pipeline.keyForms.salt();
         String cause =
-                identity != null && identity.work() != null
-                        ? identity.work().toString()
-                        : origin + "/" + offset;
+                identity != null
+                        ? identity.cause(offset)
+                        : (salt != 0 ? salt : startedMs ^ keyHash) + "/" + offset;
         String name = pipeline.name + "@" + cause + "#" + number + "/" + record;
         return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     }
@@ -325,6 +323,27 @@ public final class PipelineInstance {
         return graph.flow.needsOutcome(stage)
                 || (caller() != null
                         && graph.flow.returns.stream().anyMatch(result -> result.stage() == stage));
+    }
+
+    /**
+     * Tells whether a stage without {@code onUnknown} parks an unknown outcome, since a
+     * compensation or a caller would take it for a failure.
+     */
+    boolean parksByDefault(int stage) {
+        StageSpec spec = graph.stage(stage);
+        return graph.rules.hasSafeDefaults()
+                && spec.onUnknown() == OnUnknown.DEFAULT
+                && spec.hasWorker()
+                && mayBeUndone();
+    }
+
+    /**
+     * Tells whether an ended instance may be needed again: for the redrive of its letter, or by a
+     * caller that has not got its results.
+     */
+    boolean mayGoOn() {
+        return phase == InstancePhase.DEAD_LETTERED
+                || (phase != InstancePhase.DONE && caller() != null);
     }
 
     /** Tells whether the instance has begun, and has something that a cancellation must undo. */

@@ -50,23 +50,29 @@ public final class PipelineSnapshotReader {
         }
     }
 
+    private static PipelineRules rulesOf(int version) {
+        return switch (version) {
+            case PipelineSnapshotWriter.VERSION -> PipelineRules.FIRST;
+            case PipelineSnapshotWriter.UPGRADED,
+                    PipelineSnapshotWriter.RESTORED,
+                    PipelineSnapshotWriter.WORKFLOWS ->
+                    PipelineRules.DELAYS;
+            case PipelineSnapshotWriter.SAFEGUARDED, PipelineSnapshotWriter.IDENTIFIED ->
+                    PipelineRules.OUTCOMES;
+            case PipelineSnapshotWriter.ROWS -> PipelineRules.ROWS;
+            case PipelineSnapshotWriter.HANDLERS -> PipelineRules.HANDLERS;
+            case PipelineSnapshotWriter.SAFE_DEFAULTS -> PipelineRules.SAFE_DEFAULTS;
+            default ->
+                    throw new MalformedConsumerDataException(
+                            "a snapshot of pipelines of a newer version");
+        };
+    }
+
     private PipelineState read() {
         int version = in.readInt();
-        state.rules =
-                version >= PipelineSnapshotWriter.HANDLERS
-                        ? PipelineRules.HANDLERS
-                        : version >= PipelineSnapshotWriter.ROWS
-                                ? PipelineRules.ROWS
-                                : version >= PipelineSnapshotWriter.SAFEGUARDED
-                                        ? PipelineRules.OUTCOMES
-                                        : version >= PipelineSnapshotWriter.UPGRADED
-                                                ? PipelineRules.DELAYS
-                                                : PipelineRules.FIRST;
+        state.rules = rulesOf(version);
         state.identified = version >= PipelineSnapshotWriter.IDENTIFIED;
         flowParts = version >= PipelineSnapshotWriter.WORKFLOWS;
-        if (version < PipelineSnapshotWriter.VERSION || version > PipelineSnapshotWriter.HANDLERS) {
-            throw new MalformedConsumerDataException("a snapshot of pipelines of a newer version");
-        }
         state.term = in.readNumber();
         state.lastMs = in.readNumber();
         state.payloads.passed(in.readNumber());
@@ -111,6 +117,9 @@ public final class PipelineSnapshotReader {
                 pipeline.instances.turns.used = in.readFlag();
                 pipeline.instances.turns.last = in.readNumber();
             }
+        }
+        if (state.rules.hasSafeDefaults()) {
+            state.pipelines.values().forEach(pipeline -> pipeline.clock.read(in));
         }
         if (state.identified && !in.atEnd()) {
             ListCodec.each(in, () -> state.formerHeads.put(text(), in.readNumber()));

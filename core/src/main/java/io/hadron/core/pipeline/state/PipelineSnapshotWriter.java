@@ -41,6 +41,9 @@ public final class PipelineSnapshotWriter {
     /** The version after {@code PipelineEntry.HandlerRulesBegun}. */
     static final int HANDLERS = 8;
 
+    /** The version after {@code PipelineEntry.SafeDefaultsBegun}. */
+    static final int SAFE_DEFAULTS = 9;
+
     /** A text is written once and then named by its number. This many texts are remembered. */
     static final int TEXTS = 10_000;
 
@@ -67,22 +70,23 @@ public final class PipelineSnapshotWriter {
         return writer.out.toChunks();
     }
 
+    private int version(PipelineRules rules, boolean restored) {
+        return switch (rules) {
+            case FIRST -> workflows ? WORKFLOWS : restored ? RESTORED : VERSION;
+            case DELAYS -> workflows ? WORKFLOWS : restored ? RESTORED : UPGRADED;
+            case OUTCOMES -> identified ? IDENTIFIED : SAFEGUARDED;
+            case ROWS -> ROWS;
+            case HANDLERS -> HANDLERS;
+            case SAFE_DEFAULTS -> SAFE_DEFAULTS;
+        };
+    }
+
     private void write(PipelineState state) {
         boolean restored =
                 state.pipelines.values().stream().anyMatch(pipeline -> !pipeline.keyIds.isEmpty());
         numbers(
                 out,
-                withOutcomes
-                        ? (state.rules.spillsInstances()
-                                ? (state.rules.sparesHealthyWork() ? HANDLERS : ROWS)
-                                : identified ? IDENTIFIED : SAFEGUARDED)
-                        : workflows
-                                ? WORKFLOWS
-                                : restored
-                                        ? RESTORED
-                                        : state.rules.isAtLeast(PipelineRules.DELAYS)
-                                                ? UPGRADED
-                                                : VERSION,
+                version(state.rules, restored),
                 state.term,
                 state.lastMs,
                 state.payloads.position(),
@@ -125,6 +129,9 @@ public final class PipelineSnapshotWriter {
                 out.writeFlag(pipeline.instances.turns.used);
                 out.writeNumber(pipeline.instances.turns.last);
             }
+        }
+        if (state.rules.hasSafeDefaults()) {
+            state.pipelines.values().forEach(pipeline -> pipeline.clock.write(out));
         }
         if (!state.formerHeads.isEmpty()) {
             ListCodec.write(

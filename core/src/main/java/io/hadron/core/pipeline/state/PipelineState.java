@@ -127,6 +127,7 @@ public final class PipelineState {
             case PipelineEntry.RowsBegun _ -> rowsBegun();
             case PipelineEntry.HandlerRulesBegun _ ->
                     raiseRules(PipelineRules.ROWS, PipelineRules.HANDLERS);
+            case PipelineEntry.OfDefaults e -> defaults(e);
             case PipelineEntry.Postponed e ->
                     change(e.ref().pipeline(), e.atMs(), p -> attempts.postponed(p, e));
             case PipelineEntry.OutputsDropped e ->
@@ -284,11 +285,20 @@ public final class PipelineState {
 
     private void expired(PipelineEntry.HistoryExpired entry) {
         requireRules(PipelineRules.HANDLERS, "an expiry of the history");
-        PartitionPipeline pipeline = require(entry.pipeline());
-        pipeline.instances.history.stream()
-                .limit(pipeline.instances.history.size() - entry.kept())
-                .forEach(ended -> ended.blobs().forEach(payloads::purge));
-        pipeline.shortenHistory(entry.kept());
+        require(entry.pipeline()).history.expired(entry.kept());
+    }
+
+    private void defaults(PipelineEntry.OfDefaults entry) {
+        switch (entry) {
+            case PipelineEntry.SafeDefaultsBegun e -> {
+                raiseRules(PipelineRules.HANDLERS, PipelineRules.SAFE_DEFAULTS);
+                lastMs = Math.max(lastMs, e.atMs());
+                pipelines.values().forEach(p -> p.clock.restart(p.paused, e.atMs()));
+            }
+            case PipelineEntry.PauseTimed e ->
+                    change(e.pipeline(), e.atMs(), p -> p.clock.note(p.paused, e.atMs()));
+            case PipelineEntry.HistoryAged e -> require(e.pipeline()).history.aged(e.endedByMs());
+        }
     }
 
     private void copied(PartitionPipeline pipeline, CopyEntry entry) {
@@ -313,6 +323,7 @@ public final class PipelineState {
                 pipeline.following.takeOver(e.targets(), outputs);
                 pipeline.following = null;
                 pipeline.calls.takenOver();
+                pipeline.clock.restart(pipeline.paused, e.atMs());
                 // The document here may let more instances run than that of the source.
                 change(pipeline.id, e.atMs(), p -> p.admission.admit(e.atMs()));
             }
@@ -440,7 +451,7 @@ public final class PipelineState {
         int ended = pipeline.instances.history.size();
         requireRules(PipelineRules.DELAYS, "a cut of the history");
         Invariant.check(entry.kept() < ended, "a history of %d is cut to %d", ended, entry.kept());
-        pipeline.shortenHistory(entry.kept());
+        pipeline.history.shorten(entry.kept());
     }
 
     private void restored(PipelineEntry.Restored entry) {

@@ -66,7 +66,8 @@ public sealed class StageRun permits FanOutStageRun {
 
     /**
      * When the stage became ready. Workers name an attempt by this time and its number. An attempt
-     * after a postponed one repeats the number, so each postponement adds a millisecond here.
+     * after a postponed one repeats the number, so each postponement adds a millisecond here. With
+     * {@link StageRunFlag#POSTPONED} it is the time of the first postponement instead.
      */
     long sinceMs;
 
@@ -257,15 +258,20 @@ public sealed class StageRun permits FanOutStageRun {
 
     /** Tells whether a cancellation must learn if the run had its effect. */
     public boolean needsOutcome() {
-        return instance.owesOutcome(stage) && isUncertain();
+        return (instance.owesOutcome(stage) || instance.parksByDefault(stage)) && isUncertain();
     }
 
     /** Tells whether only a definite result ends the run, even after its last attempt. */
     public boolean awaitsResult() {
+        return awaitsResultAtAnyLevel() || (instance.parksByDefault(stage) && isUncertain());
+    }
+
+    /** As {@link #awaitsResult}, without the default of feature level 20. */
+    boolean awaitsResultAtAnyLevel() {
         return isUncertain()
                 && (spec().parksUnknown()
                         || is(StageRunFlag.HAD_EFFECT)
-                        || (instance.cancels(stage) && needsOutcome()));
+                        || (instance.cancels(stage) && instance.owesOutcome(stage)));
     }
 
     /** Returns the marks that outlast a retry. */

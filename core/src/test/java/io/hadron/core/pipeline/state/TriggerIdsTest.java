@@ -57,6 +57,20 @@ class TriggerIdsTest {
     }
 
     @Test
+    void manyIdsStayKnownWhileOlderOnesAreForgotten() {
+        long[] all = new Random(2).longs(60_000).toArray();
+        for (int i = 0; i < all.length; i++) {
+            assertThat(add(ids, 0, all[i], i / 10_000 * 1_000L)).isTrue();
+        }
+        assertThat(Arrays.stream(all).allMatch(id -> ids.has(id, 0))).isTrue();
+
+        ids.forgetOldest(false);
+
+        assertThat(Arrays.stream(all).filter(id -> ids.has(id, 0)).toArray())
+                .isEqualTo(Arrays.copyOfRange(all, 10_000, all.length));
+    }
+
+    @Test
     void keysThatMoreOrOtherPartitionsWouldMoveAreNoticed() {
         for (int hash : new int[] {1, 13, 7}) {
             ids.add(

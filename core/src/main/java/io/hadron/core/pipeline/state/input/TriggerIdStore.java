@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * format.
  */
 final class TriggerIdStore {
-    /** The heap for a resident id. */
+    /** The heap for a resident id, with about its part of the filter. */
     static final long ID_BYTES = Long.BYTES + 1;
 
     /** The heap for an id on its way into the index. */
@@ -31,6 +31,9 @@ final class TriggerIdStore {
 
     /** Bounds the time that a checkpoint takes. */
     private static final int MOST_MOVED = 65_536;
+
+    /** Fewer resident ids are searched without a filter. */
+    private static final int LEAST_FILTERED = TriggerIdSegment.MOST_IDS;
 
     private final Rows rows;
 
@@ -47,6 +50,9 @@ final class TriggerIdStore {
     private long residentIds;
     private long indexedIds;
 
+    /** Has all resident ids. Null until a search needs it. */
+    private @Nullable TriggerIdFilter filter;
+
     /**
      * The new ids for which checkpoints have not made room. Work waits only for these, and not for
      * the excess after an upgrade or with a lower budget. Not stored.
@@ -60,12 +66,28 @@ final class TriggerIdStore {
     }
 
     boolean has(long id) {
-        for (TriggerIdSegment segment : resident) {
-            if (!segment.staged && segment.find(id) >= 0) {
-                return true;
+        if (residentIds < LEAST_FILTERED || filter().mayHave(id)) {
+            for (TriggerIdSegment segment : resident) {
+                if (!segment.staged && segment.find(id) >= 0) {
+                    return true;
+                }
             }
         }
         return index.has(id);
+    }
+
+    private TriggerIdFilter filter() {
+        if (filter != null && !filter.isFull()) {
+            return filter;
+        }
+        TriggerIdFilter fresh = new TriggerIdFilter(residentIds);
+        for (TriggerIdSegment segment : resident) {
+            for (int i = 0; i < segment.size; i++) {
+                fresh.add(segment.ids[i]);
+            }
+        }
+        filter = fresh;
+        return fresh;
     }
 
     void add(TriggerIdSegment segment) {
@@ -75,6 +97,7 @@ final class TriggerIdStore {
         if (segment.isResident()) {
             resident.add(segment);
             residentIds += segment.size;
+            filter = segment.size == 0 ? filter : null;
         }
     }
 
@@ -84,6 +107,9 @@ final class TriggerIdStore {
         count++;
         owed++;
         residentIds++;
+        if (filter != null) {
+            filter.add(id);
+        }
     }
 
     void remove(TriggerIdSegment segment) {
@@ -92,6 +118,7 @@ final class TriggerIdStore {
         index.remove(segment);
         if (resident.remove(segment)) {
             residentIds -= segment.size;
+            filter = null;
         }
         if (!segment.isResident() && segment.readers > 0) {
             retired.add(segment);

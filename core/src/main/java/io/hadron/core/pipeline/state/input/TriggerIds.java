@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The triggers that a pipeline with {@code unique} has read, as eight bytes each. They lie in
- * sorted segments, which are forgotten as a whole. Part of the stored format.
+ * The triggers with an id that a pipeline has read, as eight bytes each. They lie in sorted
+ * segments, which are forgotten as a whole. Part of the stored format.
  */
 public final class TriggerIds {
     /**

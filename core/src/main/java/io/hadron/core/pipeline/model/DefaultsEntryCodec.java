@@ -1,0 +1,33 @@
+package io.hadron.core.pipeline.model;
+
+import io.hadron.core.machine.ByteReader;
+import io.hadron.core.machine.ByteWriter;
+
+/** The bytes of each {@link PipelineEntry.OfDefaults}. See {@link PipelineLogCodec}. */
+final class DefaultsEntryCodec {
+    static final int BEGUN = 100;
+    static final int PAUSE_TIMED = 101;
+    static final int AGED = 102;
+
+    private DefaultsEntryCodec() {}
+
+    static void write(ByteWriter out, PipelineEntry.OfDefaults entry) {
+        switch (entry) {
+            case PipelineEntry.SafeDefaultsBegun e ->
+                    PipelineLogCodec.numbers(out, BEGUN, e.atMs());
+            case PipelineEntry.PauseTimed e ->
+                    PipelineLogCodec.numbers(out, PAUSE_TIMED, e.pipeline().value(), e.atMs());
+            case PipelineEntry.HistoryAged e ->
+                    PipelineLogCodec.numbers(out, AGED, e.pipeline().value(), e.endedByMs());
+        }
+    }
+
+    static PipelineEntry read(ByteReader in, int type) {
+        return switch (type) {
+            case BEGUN -> new PipelineEntry.SafeDefaultsBegun(in.readNumber());
+            case PAUSE_TIMED -> new PipelineEntry.PauseTimed(in.readObject(), in.readNumber());
+            case AGED -> new PipelineEntry.HistoryAged(in.readObject(), in.readNumber());
+            default -> throw new IllegalArgumentException("not an entry of level 20: " + type);
+        };
+    }
+}
