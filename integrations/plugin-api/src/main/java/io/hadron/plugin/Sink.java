@@ -34,8 +34,9 @@ public interface Sink extends AutoCloseable {
     }
 
     /**
-     * True if users of the other system expect the messages of a key in order. The worker then
-     * refuses a document without {@code ordering}.
+     * True if users of the other system expect the messages of a key in order. Below feature level
+     * 20, where a sink has no order by default, the worker then refuses a document without {@code
+     * ordering}.
      */
     default boolean needsOrdering() {
         return false;

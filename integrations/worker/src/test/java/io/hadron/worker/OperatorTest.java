@@ -345,7 +345,7 @@ class OperatorTest extends WithWorkers {
         // Without the headers of a parked record they are rejected.
         try (Transaction transaction = tenant.client().begin()) {
             for (int i = 0; i < 300; i++) {
-                transaction.publish(tasks, Event.record("k", "v"));
+                transaction.publish(tasks, Event.record("k" + i, "v"));
             }
             transaction.commit();
         }

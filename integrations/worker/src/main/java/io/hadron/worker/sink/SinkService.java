@@ -59,7 +59,7 @@ public final class SinkService extends PausableService {
     protected void work() throws Exception {
         Document document = scope.document();
         boolean runs = takesRuns();
-        Window window = Window.of(scope, batching, runs, inflated);
+        Window window = Window.of(scope, batching, inflated);
         Backlog backlog =
                 new Backlog(batching, window, order(runs), document.spec().keyOrdered() && !runs);
         Session session = new Session(scope, backlog, rule, inflated, this::isConfirmed);
@@ -132,7 +132,7 @@ public final class SinkService extends PausableService {
                     trimRetried();
                 }
             } while ((runs || polls % POLLS_BETWEEN_TRIMS != 0 || !takesRuns())
-                    && backlog.window().equals(Window.of(scope, batching, runs, inflated)));
+                    && backlog.window().equals(Window.of(scope, batching, inflated)));
         } catch (InterruptedException | RuntimeException e) {
             session.fail(e);
         }

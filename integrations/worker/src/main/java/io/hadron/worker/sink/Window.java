@@ -23,7 +23,7 @@ record Window(int input, int partitions, int maxRecordSize, long bytes) {
     private static final int HEADER_ROOM = 64 << 10;
 
     /** Credit counts messages, so the window is sized for the largest that may come. */
-    static Window of(Scope scope, Batching batching, boolean runs, InflatedRecords inflated) {
+    static Window of(Scope scope, Batching batching, InflatedRecords inflated) {
         WorkSpec spec = scope.document().spec();
         String input = Objects.requireNonNull(spec.input());
         int partitions = scope.stream(input).partitions().size();
@@ -37,8 +37,7 @@ record Window(int input, int partitions, int maxRecordSize, long bytes) {
         boolean pulls =
                 batching.linger().isPositive()
                         && credit / partitions < batching.records()
-                        && spec.output() == null
-                        && (runs || !spec.keyOrdered());
+                        && spec.output() == null;
         return new Window(
                 credit, partitions, largest, pulls ? scope.window(MOST_PULLED_BYTES, 1) : 0);
     }

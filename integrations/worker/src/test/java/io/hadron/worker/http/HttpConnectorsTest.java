@@ -141,6 +141,25 @@ class HttpConnectorsTest {
     }
 
     @Test
+    void aNewerValueWaitsUntilTheOlderOneOfItsKeyHasArrived() throws Exception {
+        receiver.answers =
+                request ->
+                        answer(
+                                request.body().equals("old") && receiver.of("old").size() < 3
+                                        ? "503 Busy"
+                                        : "200 OK",
+                                "");
+        connector.publish(Stream.of("old", "new").map(price -> Event.record("sku", price)));
+
+        start("", HOOK);
+
+        connector.awaitLag(0);
+        assertThat(receiver.requests)
+                .extracting(Receiver.Request::body)
+                .containsExactly("old", "old", "old", "new");
+    }
+
+    @Test
     void retryAfterMayBeADateOfTheServersClock() {
         assertThat(
                         Answer.retryAfter(
@@ -232,8 +251,9 @@ class HttpConnectorsTest {
 
     @Test
     void aCountingServerSeesTheAccountsRateFromTwoConnectorsOnThreeWorkers() throws Exception {
-        Worker worker = start("rate: 200", HOOK + "parallel: 2");
-        connector.apply("Connector", "second", HOOK + "parallel: 2");
+        String spec = HOOK + "parallel: 2, ordering: none";
+        Worker worker = start("rate: 200", spec);
+        connector.apply("Connector", "second", spec);
         tenant.worker("w2", 1);
         tenant.worker("w3", 1);
         connector.awaitMembers(3);

@@ -39,6 +39,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -198,7 +199,7 @@ class SinkServiceTest {
         connector.publish(
                 Stream.of("a", "b", "bad", "c")
                         .map(value ->
-                                Event.record("k", value)
+                                Event.record(value, value)
                                         .header("hadron-dl-stream", "older/stream")));
         start(
                 "",
@@ -334,12 +335,12 @@ class SinkServiceTest {
     @Test
     void aPauseAlsoStopsFetchedMessagesThatWaitForTheRate() {
         connector.publishNumbers(20);
-        start("rate: 0.001", Batching.SINGLE, (batch, _) -> store(batch));
+        start("rate: 0.001, ordering: none", Batching.SINGLE, (batch, _) -> store(batch));
         await("a write", () -> !written.isEmpty());
         connector.pause();
         connector.awaitMembers(0);
         assertThat(written).hasSizeLessThan(16);
-        connector.apply("sink: test, input: in");
+        connector.apply("sink: test, input: in, ordering: none");
         connector.resume();
         connector.awaitLag(0);
         assertThat(written).hasSize(20).doesNotHaveDuplicates();
@@ -407,13 +408,14 @@ class SinkServiceTest {
         assertThat(written).containsExactly("" + size);
     }
 
-    @Test
-    void smallRecordsFillALargeBatchWhateverTheInputAllows() {
+    @ParameterizedTest
+    @ValueSource(strings = {"parallel: 1", "parallel: 1, ordering: none"})
+    void smallRecordsFillALargeBatchWhateverTheInputAllows(String spec) {
         List<Integer> sizes = new CopyOnWriteArrayList<>();
         connector.apply("Stream", "in", "maxRecordSize: 100MiB");
-        connector.publishNumbers(1_001);
+        connector.publish(IntStream.range(0, 1_001).mapToObj(i -> Event.record(null, "" + i)));
         start(
-                "parallel: 1, ordering: none",
+                spec,
                 new Batching(1_000, 1 << 20, Duration.ofHours(1)),
                 (batch, _) -> {
                     sizes.add(batch.size());
