@@ -79,8 +79,8 @@ export function RedriveDialog({ owner, source, choice, rows = [], waiting, onPar
   const effect = reopens
     ? 'Without one, the instances go on with their idempotency keys. Below feature level 13, new instances start.'
     : to || allGroups
-      ? `All groups and pipelines of ${to || source || 'the stream'} get the messages, as new ones.`
-      : `Only the group ${owner.name} gets the messages. Readers and Kafka's groups see them as new records.`;
+      ? `All groups, pipelines and readers of ${to || source || 'the stream'} get the messages.`
+      : `Only the group ${owner.name} gets the messages. From feature level 20 on, readers skip them.`;
   const keyed = rows.filter((row) => row.key && letter.includes(row.letter));
   return html`
     <${ActionDialog} label="Redrive" title="Redrive ${chosen}${reason.length ? ' with this reason' : ''}?"

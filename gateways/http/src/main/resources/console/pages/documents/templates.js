@@ -19,6 +19,7 @@ kind: Pipeline
 metadata: {namespace: ${namespace}, name: example-flow}
 spec:
   input: example
+  start: first
   stages:
     - {name: reserve}
     - {name: charge, timeout: 30s}

@@ -61,7 +61,7 @@ export function StageDetails({ pipeline, spec, name }) {
     ['Attempts', retry && `up to ${count(retry.maxAttempts)}`],
     ['Back-off', retry?.backoff && `${retry.backoff.from} to ${retry.backoff.to}`],
     ['Postponements end after', retry?.within],
-    ['Unknown outcome', retry?.onUnknown === 'park' && 'parks the stage'],
+    ['Unknown outcome', retry?.onUnknown && (retry.onUnknown === 'park' ? 'parks the stage' : 'counts as a failure')],
     ['Needs', declared?.dependencies?.join(', ')],
     ['Uses', declared?.uses?.join(', ')],
     ['Outputs', outputs?.map((output) => outputLine(output, pipeline))],

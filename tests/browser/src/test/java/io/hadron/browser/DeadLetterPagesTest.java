@@ -33,6 +33,8 @@ class DeadLetterPagesTest extends OrdersTest {
                 .hasSize(132)
                 .doesNotHaveDuplicates()
                 .doesNotContain("order 2", "order 3", "order 4");
+        open("/streams/" + orders);
+        assertThat(tableRows().first()).containsText("only for Group/billing");
     }
 
     @Test

@@ -39,7 +39,7 @@ final class OrderWorkflow implements AutoCloseable {
                   after: [approval]
                   outputs: [{name: paid, stream: payments}, {name: items, many: true}]
                 - {name: pick, each: charge.items}
-                - {name: ship, after: [pick]}
+                - {name: ship, after: [pick], retry: {onUnknown: fail}}
                 - {name: refund, onFailure: [pick, ship], dependencies: [charge.paid]}
             """;
 
