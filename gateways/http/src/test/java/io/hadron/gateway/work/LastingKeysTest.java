@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 class LastingKeysTest {
     private static final String PAID = "'outputs':{'paid':{'type':'order.paid','value':'r1'}}";
     private static final String WORK_KEY = ".*/book@[0-9a-f-]{36}/book";
+
+    /** The second pipeline takes repeated events too, so that their keys can be compared. */
     private static final String PIPELINES =
             """
             kind: Pipeline
@@ -29,7 +31,7 @@ class LastingKeysTest {
             ---
             kind: Pipeline
             metadata: {name: book}
-            spec: {input: out, start: first, stages: [{name: book, timeout: 1h}]}
+            spec: {input: out, start: first, dedupe: 0s, stages: [{name: book, timeout: 1h}]}
             """;
 
     private final Shop shop = Shop.open("", "deadLetter: out");

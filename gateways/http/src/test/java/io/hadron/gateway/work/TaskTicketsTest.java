@@ -38,7 +38,7 @@ class TaskTicketsTest {
     }
 
     private static Shop once(Shop shop) {
-        return withPipeline(shop, "timeout: 1h, retry: {maxAttempts: 1}");
+        return withPipeline(shop, "timeout: 1h, retry: {maxAttempts: 1, onUnknown: fail}");
     }
 
     private static JsonNode answer(Shop shop, JsonNode task, String verdict) {
