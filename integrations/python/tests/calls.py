@@ -54,6 +54,9 @@ def call(command: str, target: str, text: str) -> object:
             return app.publish(text, next(app.read(target)).json(), type="order.copied").offset
         case "id":
             return int(app.publish(target, "x", id=int(text)).duplicate)
+        case "distinct":
+            records = list(app.read(target, start=text))
+            return f"{len({x.record_id for x in records})} {len({x.work_id for x in records})}"
         case "typed":
             sale = Sale(datetime(2027, 1, 2, 3, 4, 5, tzinfo=UTC), Decimal("0.10"), UUID(int=1), {"b", "a"})
             return Hadron(encoder=listed).publish(target, sale).offset
@@ -66,6 +69,9 @@ def call(command: str, target: str, text: str) -> object:
         case "cancel":
             app.cancel(target, text)
             return "cancelled"
+        case "abandon":
+            app.cancel(target, text, abandon=True)
+            return "abandoned"
         case "retry":
             app.retry(target, text)
             return "retried"

@@ -36,6 +36,10 @@ async function call(command = '', target = '', text = '') {
       return (await app.publish(text, (await read(target))[0]?.json(), { type: 'order.copied' })).offset;
     case 'id':
       return Number((await app.publish(target, 'x', { id: BigInt(text) })).duplicate);
+    case 'distinct': {
+      const records = await read(target, text);
+      return `${new Set(records.map((x) => x.recordId)).size} ${new Set(records.map((x) => x.workId)).size}`;
+    }
     case 'typed': {
       const own = new Hadron(undefined, { encoder: (value) => (value instanceof Set ? [...value].sort() : undefined) });
       return (await own.publish(target, { at: new Date('2027-01-02T03:04:05Z'), tags: new Set(['b', 'a']) })).offset;
@@ -50,6 +54,9 @@ async function call(command = '', target = '', text = '') {
     case 'cancel':
       await app.cancel(target, text);
       return 'cancelled';
+    case 'abandon':
+      await app.cancel(target, text, { abandon: true });
+      return 'abandoned';
     case 'retry':
       await app.retry(target, text);
       return 'retried';

@@ -15,6 +15,7 @@ import io.hadron.client.SampleTask;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.StageTask;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -301,6 +302,22 @@ class StageMethodTest {
         assertThat(outputs(call("both", giving(StageTask.of(Event.record("k", "0")), "a? b?*"))))
                 .isEmpty();
         assertThat(call("outcome", giving(TASK, "a"))).isEqualTo(StageOutcome.retryLater("busy"));
+    }
+
+    @Test
+    void aListIntoACompactedStreamDoesNotGetTheKeyOfItsInstance() throws Exception {
+        StageTask plain = giving(TASK, "a*");
+        StageTask compacted =
+                (StageTask)
+                        Proxy.newProxyInstance(
+                                StageTask.class.getClassLoader(),
+                                new Class<?>[] {StageTask.class},
+                                (self, method, arguments) ->
+                                        method.getName().equals("needsOwnKeys")
+                                                ? Boolean.TRUE
+                                                : method.invoke(plain, arguments));
+
+        assertThat(outputs(call("split", compacted))).containsExactly("a [null=7, null=7]");
     }
 
     @Test

@@ -106,6 +106,24 @@ class AdminRoutesTest {
     }
 
     @Test
+    void aBranchKeepsOrPrunesWhatItsFilesLack() {
+        String apply = "/apply" + here + "&branch=" + namespace + "&revision=";
+        String renamed = ORDERS.replace("orders", "sales");
+        http.post(apply + 1, ORDERS).ok();
+
+        assertThat(http.post(apply + 2, renamed).error(409).toString())
+                .contains("Stream/" + orders, "prune", "keep");
+        http.post(apply + "2&prune=true&keep=true", renamed).error(400);
+        http.post(apply + "2&keep=true", renamed).ok();
+        http.get("/objects/Stream/" + orders).ok();
+        http.post(apply + "3&prune=true&allowDataLoss=Stream/" + orders, renamed).ok();
+
+        assertThat(node.client().admin().get("Stream", namespace, ""))
+                .map(stream -> stream.ref().name())
+                .containsExactly("sales");
+    }
+
+    @Test
     void aRequestHasTheRightsOfItsCaller() {
         Http viewer = node.http(node.token("viewer"));
 

@@ -184,6 +184,11 @@ class ProduceTest {
                     .contains("retention may delete");
             assertThat(brief.produce(delayed("tomorrow")).errorMessage())
                     .contains("must be milliseconds");
+
+            // A group keeps the record until it is due.
+            cluster.apply("Group", brief.name(), "stream: " + brief.name());
+            TestCluster.until(
+                    () -> brief.produce(delayed(Long.toString(now + 7_200_000))).errorCode() == 0);
         }
     }
 

@@ -320,6 +320,25 @@ class ClientCallsTest {
             assertThat(calls.ask("id", rows, "9007199254740992")).isEqualTo("0");
             assertThat(calls.ask("id", rows, "9007199254740993")).isEqualTo("0");
             assertThat(calls.ask("id", rows, "9007199254740993")).isEqualTo("1");
+
+            rejectAndRedrive(scene);
+            assertThat(calls.ask("distinct", scene.in, "first"))
+                    .as("record ids and work ids")
+                    .isEqualTo("2 1");
+        });
+    }
+
+    /** Leaves a record and its redriven copy in the input, both for all readers. */
+    private static void rejectAndRedrive(Scene scene) {
+        String group = scene.namespace + "/billing";
+        scene.apply("{kind: Group, metadata: {name: billing}, spec: {stream: in}}");
+        scene.publish("order");
+        JsonNode ticket = scene.post("/groups/" + group + "/receive?wait=20s", "").at("/0/ticket");
+        scene.post("/settle", "[{\"ticket\":" + ticket + ",\"reject\":\"no\"}]");
+        until(() -> NODE.client().admin().group(group).lag() == 0);
+        until(() -> {
+            scene.post("/dlq/" + group + "/redrive?allGroups=true", "");
+            return scene.values(scene.in).size() == 2;
         });
     }
 }

@@ -32,13 +32,9 @@ class ClientInstancesTest {
     }
 
     /** Takes the next task, and ends it with these fields of a verdict. */
-    private static void settle(Scene scene, String verdict) {
+    private static void settle(Scene scene, String pipeline, String verdict) {
         String ticket =
-                scene.post(
-                                "/pipelines/"
-                                        + scene.namespace
-                                        + "/pay/stages/charge/receive?wait=20s",
-                                "")
+                scene.post("/pipelines/" + pipeline + "/stages/charge/receive?wait=20s", "")
                         .at("/0/ticket")
                         .asText();
         scene.post("/settle", "[{\"ticket\":\"" + ticket + "\"," + verdict + "}]");
@@ -51,7 +47,7 @@ class ClientInstancesTest {
             Program calls = scene.start("calls", "100");
             var answer = new FutureTask<>(() -> calls.ask("start", pay, "30"));
             Thread.startVirtualThread(answer);
-            settle(scene, "\"outputs\":{\"paid\":{\"value\":\"é5\"}}");
+            settle(scene, pay, "\"outputs\":{\"paid\":{\"value\":\"é5\"}}");
 
             assertThat(answer.get()).isEqualTo("0/0 DONE charge.paid=é5");
             assertThat(scene.values(scene.in)).containsExactly("{\"cents\":5}");
@@ -65,7 +61,7 @@ class ClientInstancesTest {
             Program calls = scene.start("calls", "100");
             var answer = new FutureTask<>(() -> calls.ask("start", pay, "30"));
             Thread.startVirtualThread(answer);
-            settle(scene, "\"reject\":\"no card\"");
+            settle(scene, pay, "\"reject\":\"no card\"");
 
             assertThat(answer.get()).isEqualTo("ConflictError FAILED UNKNOWN");
             assertThat(calls.ask("show", pay, "0/0")).isEqualTo("PARKED");
@@ -75,7 +71,34 @@ class ClientInstancesTest {
             assertThat(calls.ask("show", pay, "0/0")).isEqualTo("CANCELLED");
             assertThat(calls.ask("cancel", pay, "0/9"))
                     .isEqualTo("NotFoundError UNKNOWN_INSTANCE DEFINITE");
+
+            assertOnlyAnAbandonSkipsTheRefund(scene, calls);
         });
+    }
+
+    /** The refund has no worker, so a cancelled order stays open. */
+    private static void assertOnlyAnAbandonSkipsTheRefund(Scene scene, Program calls)
+            throws IOException {
+        scene.apply(
+                """
+                kind: Pipeline
+                metadata: {name: order}
+                spec:
+                  input: out
+                  start: first
+                  stages:
+                    - {name: charge}
+                    - {name: ship, after: [charge]}
+                    - {name: refund, onFailure: [ship]}
+                """);
+        String order = scene.namespace + "/order";
+        String id = calls.ask("start", order, "0").split(" ", -1)[0];
+        settle(scene, order, "\"ack\":true");
+
+        assertThat(calls.ask("cancel", order, id)).isEqualTo("cancelled");
+        assertThat(calls.ask("show", order, id)).isEqualTo("RUNNING");
+        assertThat(calls.ask("abandon", order, id)).isEqualTo("abandoned");
+        assertThat(calls.ask("show", order, id)).isEqualTo("CANCELLED");
     }
 
     @TestFactory
