@@ -39,7 +39,7 @@ public final class Documents {
 
     private static StageOutcome text(StageTask task) {
         String plain = task.root().valueText().replaceAll("\\]\\([^)]*\\)", "").replaceAll("[\\[\\]#*`|]", "");
-        return StageOutcome.done().output("plain", Event.record(task.root().keyText(), plain));
+        return StageOutcome.done().output("plain", Event.record(null, plain));
     }
 
     /** Draws the first page from afar: a dot for each character. */
@@ -54,13 +54,13 @@ public final class Documents {
         }
         ByteArrayOutputStream png = new ByteArrayOutputStream();
         ImageIO.write(page, "png", png);
-        return StageOutcome.done().output("image", Event.record(task.root().key(), png.toByteArray()));
+        return StageOutcome.done().output("image", Event.record(null, png.toByteArray()));
     }
 
     private static StageOutcome index(StageTask task) {
         int words = task.input("text.plain").valueText().split("\\s+").length;
         int imageBytes = task.input("thumbnail.image").value().length;
         String entry = task.root().keyText() + ": " + words + " words, thumbnail of " + imageBytes + " bytes";
-        return StageOutcome.done().output("entry", Event.record(task.root().keyText(), entry));
+        return StageOutcome.done().output("entry", Event.record(null, entry));
     }
 }

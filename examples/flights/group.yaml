@@ -4,6 +4,3 @@ metadata: {name: delays, labels: {example: flights}}
 spec:
   stream: flights
   maxInFlight: 256
-  maxDeliveries: 10
-  backoff: {from: 1s, to: 1m}
-  deadLetter: flights-dlq

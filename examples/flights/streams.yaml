@@ -2,8 +2,3 @@
 kind: Stream
 metadata: {name: flights, labels: {example: flights}}
 spec: {partitions: 6, retention: {time: 7d, size: 1GiB}}
----
-# What the group gives up after too many attempts.
-kind: Stream
-metadata: {name: flights-dlq, labels: {example: flights}}
-spec: {partitions: 1, retention: {time: 30d}}

@@ -1,5 +1,5 @@
 // Works on the stage charge of the pipeline fulfil.
-import { Hadron, HadronEvent, Reject } from 'hadron-client';
+import { Hadron, Reject } from 'hadron-client';
 
 const app = new Hadron();
 
@@ -10,7 +10,7 @@ app.stage('fulfil', 'charge', (task) => {
   // All attempts have the same idempotency key, so a payment service can charge once.
   const payment = { order: order.id, reference: task.idempotencyKey };
   console.log(`charged order ${order.id}`);
-  return { paid: new HadronEvent(payment, { key: task.root.key }) };
+  return { paid: payment };
 });
 
 await app.run();

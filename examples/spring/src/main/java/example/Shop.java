@@ -30,7 +30,6 @@ public class Shop {
     Shop(HadronClient hadron) {
         hadron.admin().createStream("orders");
         hadron.admin().createStream("invoices");
-        hadron.admin().createStream("refused");
         orders = hadron.publisher("orders", Codec.json(Order.class));
         invoices = hadron.publisher("invoices", Codec.json(Invoice.class));
     }
@@ -44,7 +43,7 @@ public class Shop {
         return orders.publish(order.customer(), order);
     }
 
-    @HadronListener(stream = "orders", group = "billing", deadLetter = "refused")
+    @HadronListener(stream = "orders", group = "billing")
     Outcome bill(Order order, Delivery delivery) {
         if (order.cents() <= 0) {
             return Outcome.reject("the amount is not positive");

@@ -119,13 +119,21 @@ public final class ShopScene implements AutoCloseable {
 
     private boolean isSet() {
         PipelineInfo.Instances now = instances();
+        String letters = letters();
         return now.parked() == PARKED
                 && now.done() == FIRST_ORDERS - PARKED
-                && client.admin()
-                                .offsets(namespace + "/payments-dead", StartAt.first())
-                                .getFirst()
-                                .records()
+                && !letters.isEmpty()
+                && client.admin().offsets(letters, StartAt.first()).getFirst().records()
                         == DEAD_LETTERS;
+    }
+
+    /**
+     * Returns the name of the stream with the dead letters, and of the group that remembers their
+     * redrives. It is empty before the first letter.
+     */
+    private String letters() {
+        String own = client.admin().group(namespace + "/invoicing").deadLetter();
+        return own.isEmpty() ? "" : namespace + "/" + own;
     }
 
     /**
@@ -150,9 +158,8 @@ public final class ShopScene implements AutoCloseable {
         if (instances().parked() < PARKED) {
             services.plan(key(next), Mishap.CARD);
         }
-        if (client.admin().groups(namespace).stream()
-                .filter(group -> group.name().equals("redrive.invoicing"))
-                .anyMatch(group -> group.lag() < DEAD_LETTERS)) {
+        String letters = letters();
+        if (!letters.isEmpty() && client.admin().group(letters).lag() < DEAD_LETTERS) {
             services.plan(key(next + 1), Mishap.TAX);
         }
     }

@@ -17,17 +17,13 @@ kind: Stream
 metadata: {namespace: shop, name: shipments}
 spec: {retention: {time: 1d, size: 16MiB}}
 ---
-kind: Stream
-metadata: {namespace: shop, name: payments-dead}
-spec: {retention: {time: 7d, size: 16MiB}}
----
 kind: Group
 metadata: {namespace: shop, name: analytics}
 spec: {stream: orders}
 ---
 kind: Group
 metadata: {namespace: shop, name: invoicing}
-spec: {stream: payments, deadLetter: payments-dead}
+spec: {stream: payments}
 ---
 kind: Group
 metadata: {namespace: shop, name: tracking}
@@ -56,7 +52,6 @@ spec:
     - name: ship
       after: [approval]
       dependencies: [reserve.reserved, charge.paid]
-      retry: {onUnknown: park}
       outputs: [{name: label, stream: shipments}]
     - name: refund
       onFailure: [approval, ship]
