@@ -3,7 +3,6 @@ metadata: {namespace: shop, name: fulfil}
 spec:
   input: orders
   triggers: [order.created]
-  unique: key                                        # one open instance for each order
   stages:
     - {name: fraud, outputs: [{name: suspect, optional: true}]}
     - name: approval
@@ -11,12 +10,10 @@ spec:
       await: {types: [order.approved], timeout: 2d}  # an event with the order's key
     - name: charge
       after: [approval]                              # done or skipped
-      retry: {onUnknown: park}                       # never guess whether it happened
       outputs: [{name: paid, stream: payments}, {name: items, many: true}]
     - {name: pick, each: charge.items, outputs: [{name: picked, stream: stock}]}
     - name: ship
       dependencies: [pick.picked]
-      retry: {onUnknown: park}
       outputs: [{name: label, stream: shipments}]
     - name: refund
       onFailure: [pick, ship]

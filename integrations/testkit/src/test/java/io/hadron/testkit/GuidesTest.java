@@ -103,7 +103,7 @@ class GuidesTest {
             hadron.subscription("orders")
                     .group("billing")
                     .handle(delivery -> {
-                        int status = bank.charge(delivery.valueText(), delivery.originalId());
+                        int status = bank.charge(delivery.valueText(), delivery.workId());
                         if (status == 429) {
                             return Outcome.later(Duration.ofSeconds(30));
                         }
@@ -116,8 +116,8 @@ class GuidesTest {
                 hadron.publish("orders", Event.record(null, order));
             }
             hadron.advance(Duration.ofMinutes(5));
-            assertThat(busyCalls).hasSize(5);
-            assertThat(hadron.outputs("orders-dlq"))
+            assertThat(busyCalls).hasSize(5).containsOnly(busyCalls.getFirst());
+            assertThat(hadron.deadLetters("billing"))
                     .map(letter -> letter.valueText() + " " + letter.header("hadron-dl-attempts"))
                     .containsExactly("refused 1", "broken 3");
         }

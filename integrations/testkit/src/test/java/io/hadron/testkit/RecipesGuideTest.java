@@ -81,9 +81,6 @@ class RecipesGuideTest {
         apply("Bill every month");
         hadron.stage("subscription", "charge")
                 .handle(task -> {
-                    if (task.cancelling() && !isCharged(task.idempotencyKey())) {
-                        return StageOutcome.reject("cancelled before the charge");
-                    }
                     charge(task.root(), task.idempotencyKey());
                     return done();
                 });
@@ -401,10 +398,6 @@ class RecipesGuideTest {
         if (!failure.isEmpty()) {
             throw new IllegalStateException("the call was " + failure);
         }
-    }
-
-    private boolean isCharged(String idempotencyKey) {
-        return calls.stream().anyMatch(call -> call.endsWith(" " + idempotencyKey));
     }
 
     private String runTool(String chat, String idempotencyKey) {

@@ -50,7 +50,7 @@ class WorkflowsGuideTest {
         assertThat(values("shipments")).containsExactly("[0:tea, 1:cup]");
 
         publish("order.approved", "suspect");
-        admin.compensate(PIPELINE, instances("withdrawn").getFirst().id());
+        admin.cancel(PIPELINE, instances("withdrawn").getFirst().id());
         hadron.settle();
         hadron.advance(Duration.ofHours(1));
         assertThat(values("shipments")).containsExactly("[0:tea, 1:cup]", "[0:gold]");
@@ -69,7 +69,10 @@ class WorkflowsGuideTest {
     }
 
     @Test
-    void anEventBeforeItsInstanceIsNotKeptAndUniqueEndsWithTheInstance() {
+    void anEventBeforeItsInstanceIsNotKeptAndUniqueEndsWithTheInstance() throws IOException {
+        hadron.applyYaml(
+                Files.readString(Path.of(EXAMPLE))
+                        .replace("  stages:", "  unique: key\n  stages:"));
         startHandlers();
         publish("order.approved", "a");
         order("a", "gold");
@@ -147,10 +150,10 @@ class WorkflowsGuideTest {
         List<String> keys = List.of("prompt", "late", "withdrawn", "withdrawn late");
         keys.forEach(key -> order(key, "tea"));
         publish("order.approved", "prompt");
-        admin.compensate(PIPELINE, instances("withdrawn").getFirst().id());
+        admin.cancel(PIPELINE, instances("withdrawn").getFirst().id());
         hadron.advance(Duration.ofDays(2));
         assertStates("withdrawn", "CANCELLED");
-        admin.compensate(PIPELINE, instances("withdrawn late").getFirst().id());
+        admin.cancel(PIPELINE, instances("withdrawn late").getFirst().id());
         keys.forEach(key -> publish("order.approved", key));
 
         assertThat(calls).containsExactly("charge prompt", "charge late");
@@ -217,7 +220,7 @@ class WorkflowsGuideTest {
         applyRecipe("Wait until a date", "ship");
         hadron.stage("shop/fulfil", "plan")
                 .handle(task -> {
-                    Event alarm = Event.ofType("order.due", "{}").key(task.root().key());
+                    Event alarm = Event.ofType("order.due", "{}");
                     return StageOutcome.done()
                             .output("alarm", alarm.deliverAt(deliveryDate(task.root())));
                 });
@@ -271,11 +274,7 @@ class WorkflowsGuideTest {
         hadron.applyYaml(recipe("Start another pipeline"));
         work("fraud", _ -> StageOutcome.done());
         work("charge", _ -> done("paid", "49").outputs("items", List.of()));
-        work(
-                "ship",
-                _ ->
-                        StageOutcome.done()
-                                .output("label", Event.ofType("order.shipped", "{}").key("a")));
+        work("ship", _ -> StageOutcome.done().output("label", Event.ofType("order.shipped", "{}")));
         order("a", "tea");
 
         assertThat(admin.instances("shop/invoice", InstanceFilter.ALL.withKey("a"))).hasSize(1);
@@ -394,7 +393,7 @@ class WorkflowsGuideTest {
     }
 
     private static Event charge(Message order, String idempotencyKey) {
-        return Event.record(order.keyText(), idempotencyKey);
+        return Event.record(null, order.valueText() + " " + idempotencyKey);
     }
 
     private static List<Event> itemsOf(Message order) {

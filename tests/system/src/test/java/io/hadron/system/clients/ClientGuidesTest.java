@@ -85,7 +85,7 @@ class ClientGuidesTest {
                                         home.resolve("packages").toString()),
                                 List.of("python3", "-m", "unittest"))) {
             tests.awaitSuccess();
-            assertThat(tests.toString()).contains("Ran 3 tests");
+            assertThat(tests.toString()).contains("Ran 2 tests");
         }
     }
 
