@@ -58,11 +58,16 @@ import java.util.List;
  *   <tr><td>19</td><td>stores of format 4, with seals; unsure replicas in the metadata</td></tr>
  *   <tr><td>19</td><td>metadata: the tier's token, the tags and gaps of streams, mirrors that have
  *       changed their source</td></tr>
- *   <tr><td>19</td><td>pipelines: specifications of version 4, entries from 83 on, snapshots of
+ *   <tr><td>19</td><td>pipelines: specifications of versions 4 and 5, entries from 83 on, snapshots of
  *       version 8; groups: types, laterWithin and commitWithin in the metadata, consumer entries 26 and 27, settlement 21, snapshots of versions 5 and 6</td></tr>
  *   <tr><td>19</td><td>metadata: the stream of the plugins' locks</td></tr>
- *   <tr><td>20</td><td>metadata: the choices of groups, retention.unfinished; specifications of
- *       pipelines of version 6</td></tr>
+ *   <tr><td>20</td><td>metadata: the choices of groups, retention.unfinished, the streams and marks
+ *       of groups' own dead letters</td></tr>
+ *   <tr><td>20</td><td>pipelines: specifications of version 6, entries from 100 on, snapshots of
+ *       version 9, the task flags 16384 and 32768; groups: consumer entry 28, the dead-letter
+ *       targets for own and for dropped letters</td></tr>
+ *   <tr><td>20</td><td>records: work ids that stand for the place of a redriven record's original;
+ *       the origin and work id of the event in a pipeline's dead letter</td></tr>
  * </table>
  *
  * <p>A cluster at level 1 may go back to the first build. That build fails on an unknown column
