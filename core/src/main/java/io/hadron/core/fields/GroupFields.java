@@ -24,6 +24,7 @@ import io.hadron.core.model.StartPosition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The definition of a Group. */
 public final class GroupFields {
