@@ -16,6 +16,7 @@ import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.consumer.model.ConsumerInput;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NamingText;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.QualifiedName;
@@ -124,7 +125,8 @@ public final class GroupAnswers {
     public GroupListResponse resume(GroupRequest request)
             throws RequestFailure, InterruptedException {
         GroupInfo group = find(request.getNamespace(), request.getName());
-        return change(group, -1, step(new ConsumerInput.Resume(group.id())));
+        boolean excuses = metadata.get().featureLevel() >= FeatureLevel.SAFE_DEFAULTS;
+        return change(group, -1, step(new ConsumerInput.Resume(group.id(), excuses)));
     }
 
     public GroupListResponse seek(GroupSeekRequest request)
