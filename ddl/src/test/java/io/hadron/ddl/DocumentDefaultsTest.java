@@ -170,7 +170,10 @@ class DocumentDefaultsTest {
         apply(MAIN, documents);
         apply(document("Group", "loose", "stream: log, ordering: none"));
 
-        apply(ChangeSet.Options.NONE.takingOver(), document("Stream", "log", COMPACTED));
+        List<ObjectRef> losing = List.of(ObjectRef.parse("Stream/default/log"));
+        apply(
+                ChangeSet.Options.NONE.takingOver().allowing(losing),
+                document("Stream", "log", COMPACTED));
 
         assertThat(List.of(GROUP, PIPELINE)).allMatch(this::isOrdered);
         assertThat(isOrdered("Group/default/loose")).isFalse();
@@ -202,6 +205,16 @@ class DocumentDefaultsTest {
                 .hasAtLeastOneElementOfType(MetadataEvent.PipelineChanged.class);
         assertThat(state.schemaVersion()).isGreaterThan(version);
         assertUnchangedBy(MAIN, documents);
+    }
+
+    @Test
+    void aForcedRecoveryThatRaisesTheLevelOrdersThemToo() {
+        start(OLD);
+        apply(readersOf("table", TABLE));
+
+        run(new MetadataCommand.ForceController(new NodeId(1), List.of(), "fire", 3_000));
+
+        assertThat(List.of(GROUP, PIPELINE, SINK)).allMatch(this::isOrdered);
     }
 
     @Test
@@ -260,15 +273,26 @@ class DocumentDefaultsTest {
         apply(LOG, document);
     }
 
-    @Test
-    void belowTheLevelDedupeCannotBeTurnedOff() {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    Pipeline | input: log, unique: key, dedupe: 0s, stages: [{name: a}] | dedupe: 0s
+                    Pipeline | input: log, dedupe: 1h, stages: [{name: a}]              | without 'unique: key'
+                    Group    | stream: log, deadLetter: none                            | deadLetter: none
+                    Group    | stream: log, ordering: key, onFailure: deadLetter        | in spec.deadLetter
+                    Stream   | retention: {time: 1d, unfinished: delete}                | retention.unfinished
+                    """)
+    void belowTheLevelAValueWithoutAnOlderMeaningIsRefused(String kind, String spec, String field) {
         start(OLD);
-        String pipeline = document("Pipeline", "x", "input: log, unique: key, dedupe: 0s, " + STAGES);
-        ChangeSet changes = changes(ChangeSet.Options.NONE, LOG, pipeline);
+        ChangeSet changes = changes(ChangeSet.Options.NONE, LOG, document(kind, "x", spec));
 
         assertThat(FeatureLevelGate.isTooNew(state, ApplyChangeSet.of(changes, 0))).isTrue();
-        assertThat(Planner.plan(state, changes).problems().toString())
-                .contains("f:3", "dedupe: 0s needs feature level 20");
+        assertThat(Planner.plan(state, changes).problems())
+                .singleElement()
+                .asString()
+                .contains("f:3", field + " needs feature level 20", "hadron cluster upgrade");
     }
 
     @Test

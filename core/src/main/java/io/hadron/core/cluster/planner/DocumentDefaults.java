@@ -2,6 +2,7 @@ package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.fields.GroupFields;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupChoices;
@@ -34,8 +35,13 @@ public final class DocumentDefaults {
      * @param documents those of the change set, whose streams count as existing
      */
     public DocumentDefaults(MetadataView state, List<DesiredObject> documents) {
+        this(state, state.featureLevel() >= FeatureLevel.SAFE_DEFAULTS, documents);
+    }
+
+    private DocumentDefaults(
+            MetadataView state, boolean storesChoices, List<DesiredObject> documents) {
         this.state = state;
-        this.storesChoices = state.featureLevel() >= FeatureLevel.SAFE_DEFAULTS;
+        this.storesChoices = storesChoices;
         for (DesiredObject document : documents) {
             if (document.spec() instanceof StreamSpec stream) {
                 planned.putIfAbsent(document.name(), stream);
@@ -61,6 +67,15 @@ public final class DocumentDefaults {
         return documents.stream().map(defaults::storable).toList();
     }
 
+    /**
+     * Returns the documents with the meaning that they give each other: {@code deadLetter: none}
+     * names a stream among them.
+     */
+    public static List<DesiredObject> together(List<DesiredObject> documents) {
+        DocumentDefaults defaults = new DocumentDefaults(MetadataState.genesis(), true, documents);
+        return documents.stream().map(defaults::storable).toList();
+    }
+
     private DesiredObject storable(DesiredObject wish) {
         return switch (wish.spec()) {
             case GroupSpec group -> with(wish, storable(wish.name(), group));
@@ -75,7 +90,7 @@ public final class DocumentDefaults {
         boolean unordered = storesChoices && written.unordered();
         if (written.noLetters()
                 && !group.stream().equals(GroupFields.NO_LETTERS)
-                && (!storesChoices || stream(name.sibling(GroupFields.NO_LETTERS)) != null)) {
+                && stream(name.sibling(GroupFields.NO_LETTERS)) != null) {
             return group.with(
                     group.ordering(),
                     group.delivery(),

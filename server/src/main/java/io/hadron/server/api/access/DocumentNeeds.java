@@ -2,7 +2,6 @@ package io.hadron.server.api.access;
 
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
-import io.hadron.core.fields.GroupFields;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectName;
@@ -74,15 +73,6 @@ final class DocumentNeeds {
      */
     static Needs withCalls(MetadataView view, DesiredObject document) {
         Needs needs = of(document);
-        if (document.spec() instanceof GroupSpec group && group.choices().noLetters()) {
-            // The planner takes the word for the stream of that name, if there is one.
-            QualifiedName none = document.name().sibling(GroupFields.NO_LETTERS);
-            ObjectRef input = ObjectRef.stream(document.name().sibling(group.stream()));
-            return view.stream(none) == null
-                    ? needs
-                    : needs.and(Needs.object(Right.CONSUME, input))
-                            .and(Needs.object(Right.PUBLISH, ObjectRef.stream(none)));
-        }
         if (document.spec() instanceof PipelineSpec spec) {
             ObjectRef own = ObjectRef.stream(document.name().sibling(spec.input()));
             for (ObjectName callee : spec.callees()) {

@@ -2,6 +2,7 @@ package io.hadron.server.api.schema;
 
 import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.planner.DocumentDefaults;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NamespaceName;
@@ -30,7 +31,8 @@ public final class SchemaRequestParser {
         /** Includes the objects of broken documents, since a plan looks them up too. */
         public Needs needs() {
             List<Needs> needs = new ArrayList<>();
-            parsed.documents().forEach(document -> needs.add(new Needs.OfDocument(document)));
+            DocumentDefaults.together(parsed.documents())
+                    .forEach(document -> needs.add(new Needs.OfDocument(document)));
             parsed.broken().forEach(ref -> needs.add(Needs.change(ref)));
             deletes(request).forEach(ref -> needs.add(Needs.deletion(ref)));
             if (request.getTakeOver() || !request.getBranch().isEmpty()) {
