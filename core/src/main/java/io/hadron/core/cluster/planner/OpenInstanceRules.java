@@ -351,9 +351,8 @@ final class OpenInstanceRules {
 
     private void refuse(PlannedChange change, Problem problem) {
         if (state.featureLevel() < FeatureLevel.SAFE_DEFAULTS) {
-            warnings.accept(
-                    change.ref(),
-                    "from feature level 20 on, " + problem.message() + "; " + problem.advice());
+            // The advice stays out: no filter would find the name of a hidden pipeline in it.
+            warnings.accept(change.ref(), "from feature level 20 on, " + problem.message());
         } else if (!problems.contains(problem)) {
             problems.add(problem);
         }
