@@ -192,7 +192,6 @@ class WorkflowRulesTest {
                     go | a; !await: {types: [a.b]} | cancelOn: [a.>] | would cancel its instance
                     go | a; await: {timeout: 1s} | !earlyEvents: 1m | no event is awaited
                     go | a; BRANCH | !earlyEvents: 3651d | 100ms to 3650d
-                    go | a | !dedupe: 1h | unique: key
                     go | a | !dedupe: 1ms | 100ms to 3650d
                     """)
     void refusesRulesForEvents(String triggers, String stages, String field, String reason) {

@@ -232,7 +232,7 @@ class LeastRightsTest {
                 documents(
                         stream("mine"),
                         pipeline("child", "orders", "stock")
-                                .replace("start: first", "returns: [pack.box]")));
+                                .replace("start: first", "start: latest, returns: [pack.box]")));
         ChangeSet caller =
                 documents(
                         "{kind: Pipeline, metadata: {name: caller}, spec: {input: mine, stages: [{name: a, call: child}]}}");

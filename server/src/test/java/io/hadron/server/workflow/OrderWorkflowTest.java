@@ -218,7 +218,10 @@ class OrderWorkflowTest {
                 "dependencies: [pick.picked, pick.rest]");
         List<Event> part = Collections.nCopies(250, Event.record(null, "x".repeat(8_250)));
         shop.on("pick", _ -> done().outputs("picked", part).outputs("rest", part));
-        shop.on("ship", _ -> done().output("sent", event("pushed")));
+        // The order's key is too large to be inherited.
+        List<Event> items = numbers(4).stream().map(Shop::event).toList();
+        shop.on("charge", _ -> done().output("paid", event("").key("k")).outputs("items", items));
+        shop.on("ship", _ -> done().output("sent", event("pushed").key("k")));
         shop.work("fraud", "charge", "pick");
         String id = shop.order("k".repeat(900_000), 4);
         try (Puller<StageTask> puller =
