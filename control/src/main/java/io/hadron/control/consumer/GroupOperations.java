@@ -46,7 +46,7 @@ public final class GroupOperations {
                         new ConsumerReply() {
                             @Override
                             public void outcome(ConsumerOutcome outcome) {
-                                Failure failure = ChannelTable.refusal(outcome);
+                                Failure failure = refusal(controller, outcome);
                                 if (failure == null) {
                                     reply.answer(true);
                                 } else {
@@ -59,6 +59,21 @@ public final class GroupOperations {
                                 reply.fail(failure);
                             }
                         });
+    }
+
+    /** A group may still look up its start, or ask for its pause on an added partition. */
+    private static @Nullable Failure refusal(
+            ConsumerController controller, ConsumerOutcome outcome) {
+        return outcome instanceof ConsumerOutcome.UnknownGroup(ObjectId group)
+                        && controller.partition().metadata().group(group) != null
+                ? starting(controller, group)
+                : ChannelTable.refusal(outcome);
+    }
+
+    private static Failure starting(ConsumerController controller, ObjectId group) {
+        return controller
+                .channels()
+                .starting(group, "the group is starting on " + controller.partition().place());
     }
 
     /**
@@ -136,14 +151,7 @@ public final class GroupOperations {
         GroupReport report = controller.isLeading() ? controller.machine().report(group) : null;
         if (report == null) {
             reply.fail(
-                    controller.isLeading()
-                            ? controller
-                                    .channels()
-                                    .starting(
-                                            group,
-                                            "the group is starting on "
-                                                    + controller.partition().place())
-                            : controller.notLeading());
+                    controller.isLeading() ? starting(controller, group) : controller.notLeading());
         }
         return report;
     }
