@@ -17,8 +17,8 @@ final class LetterQueue {
     private static final long FIRST_RETRY_MS = 50;
     private static final int MAX_DOUBLINGS = 7;
 
-    /** A group's first own letter fails until its stream is created and open, which is soon. */
-    private static final int QUICK_RETRIES = 3;
+    /** A group's first own letter fails until its stream is open, usually within a second. */
+    private static final int QUICK_RETRIES = 20;
 
     /** Spreads the retries of controllers that have lost the same target. */
     private static final int SPREAD_MS = 64;
@@ -29,6 +29,7 @@ final class LetterQueue {
     private final PartitionPlace place;
     private final long spreadMs;
     private final Deque<PublishDeadLetter> letters = new ArrayDeque<>();
+    private int quickRetries;
     private int failures;
     private DeadLetterCopy.Cut cut = DeadLetterCopy.Cut.NOTHING;
     private @Nullable Failure problem;
@@ -64,9 +65,14 @@ final class LetterQueue {
     /** Notes a failed attempt. Returns the pause before the next, in milliseconds. */
     long failed(Failure failure) {
         problem = failure;
+        PublishDeadLetter letter = letters.element();
+        if (quickRetries < QUICK_RETRIES
+                && letter.target().equals(TargetPartition.ownLetters(letter.group()))) {
+            quickRetries++;
+            return FIRST_RETRY_MS;
+        }
         failures++;
         if (failures == TELL_AFTER) {
-            PublishDeadLetter letter = letters.element();
             LOG.warn(
                     "{}: the dead letter of offset {} cannot be copied to {}; later dead letters of the group wait: {}",
                     place,
@@ -76,11 +82,6 @@ final class LetterQueue {
         }
         if (failure.getCause().equals(FailureCause.TIER_WAIT.name())) {
             // The read has paused already, and its download must be taken while it is cached.
-            return FIRST_RETRY_MS;
-        }
-        PublishDeadLetter first = letters.element();
-        if (failures <= QUICK_RETRIES
-                && first.target().equals(TargetPartition.ownLetters(first.group()))) {
             return FIRST_RETRY_MS;
         }
         return (FIRST_RETRY_MS << Math.min(failures - 1, MAX_DOUBLINGS)) + spreadMs;
