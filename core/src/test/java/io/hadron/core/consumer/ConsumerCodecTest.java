@@ -95,7 +95,8 @@ class ConsumerCodecTest {
                     new ConsumerEntry.OffsetsSkipped(GROUP, OffsetRanges.of(1, 2)),
                     new ConsumerEntry.OffsetsTrimmed(1_000),
                     new ConsumerEntry.Seeked(GROUP, 2, 500),
-                    new ConsumerEntry.PauseChanged(GROUP, true));
+                    new ConsumerEntry.PauseChanged(GROUP, true),
+                    new ConsumerEntry.PauseExcused(GROUP, 60_000, 1_700_000_060_000L));
 
     @Test
     void entriesComeBackAsTheyWere() {
