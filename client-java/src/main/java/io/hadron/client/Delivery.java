@@ -68,8 +68,7 @@ public interface Delivery extends Message {
     }
 
     /**
-     * Rejects the message: the group never delivers it again and moves it to the dead-letter
-     * stream, if there is one.
+     * Rejects the message: it becomes a dead letter, unless the group has {@code deadLetter: none}.
      *
      * @param reason stored with the dead letter; cut after 1,000 characters
      */

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param maxDeliveries attempts before the group gives a message up; 0 = the server's default
  * @param backoffFrom delay before the first redelivery; null = the server's default
  * @param backoffTo longest delay between redeliveries; null = the server's default
- * @param deadLetter stream for messages given up, in the group's namespace; null = none
+ * @param deadLetter stream for messages given up, in the group's namespace; null = the group keeps
+ *     them, and {@code none} drops them
  */
 public record GroupOptions(
         Ordering ordering,
@@ -41,7 +42,7 @@ public record GroupOptions(
                 "backoffFrom and backoffTo go together");
     }
 
-    /** Returns the server's defaults, without a dead-letter stream. */
+    /** Returns the server's defaults, with which the group keeps its own dead letters. */
     public static GroupOptions defaults() {
         return new GroupOptions(Ordering.NONE, 0, null, null, null);
     }
