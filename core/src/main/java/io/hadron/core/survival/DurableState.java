@@ -127,7 +127,9 @@ public enum DurableState {
             "table KAFKA_GROUPS",
             List.of(local(), local(), kept(), kept(), kept(), kept())),
     ENDED_INSTANCES(
-            "ended instances", "key c", List.of(kept(), kept(), kept(), kept(), kept(), kept())),
+            "ended instances",
+            "key c",
+            List.of(kept(), kept(), kept(), kept("for their `historyTime`"), kept(), kept())),
     OPEN_INSTANCES(
             "open instances, with their done stages and keys",
             "document Pipeline, key c",
