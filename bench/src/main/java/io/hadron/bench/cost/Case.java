@@ -18,7 +18,7 @@ record Case(Unit unit, Protocol protocol, boolean tls) {
             }
         }
         all.removeIf(each ->
-                (each.unit == Unit.BULK || each.unit == Unit.ROUND)
+                List.of(Unit.TRIGGER, Unit.ROUND, Unit.BULK).contains(each.unit)
                         && each.protocol != Protocol.NATIVE);
         return all;
     }
@@ -70,7 +70,7 @@ record Case(Unit unit, Protocol protocol, boolean tls) {
             case RECORD -> protocol == Protocol.NATIVE ? 100 : 50;
             case HANDLED -> protocol == Protocol.NATIVE ? 100 : 25;
             case BATCH -> 25;
-            case TRANSACTION, STAGE, ROUND, BULK -> 10;
+            case TRANSACTION, STAGE, TRIGGER, ROUND, BULK -> 10;
             case IDLE -> 0;
         };
     }

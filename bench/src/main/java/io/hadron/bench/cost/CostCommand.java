@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
             "Starts its own nodes, and sums up their work. Needs Linux. All rows take about ten minutes."
         },
         footer = {
-            "%nA floor is the least work for one unit alone when every replica syncs. A record, batch and bulk publish 1, 64 and 768 records in one request. A handled record is also consumed and acked. A stage is an event that passes a pipeline of one stage, and a round is one repeat of a stage. Idle is one of 1,000 connections for a minute.",
+            "%nA floor is the least work for one unit alone when every replica syncs. A record, batch and bulk publish 1, 64 and 768 records in one request. A handled record is also consumed and acked. A stage is an event that passes a pipeline of one stage, a trigger is such an event with an id and a key, and a round is one repeat of a stage. Idle is one of 1,000 connections for a minute.",
             "%nSyncs, copies, and wakes outside syncs need gcc. System calls need tracefs and perf events, usually as root. Instructions need perf events and a hardware counter.",
             "%nEach row uses one partition, one shard and one event loop, and clients connect to the leader. TLS rows encrypt only the clients' connections. Nodes run only the JVM's first compiler, so allocations and CPU time are higher than on a long-running node.",
             "%nAfter 150 units of warm-up, units run at a fixed rate. The work at rest is subtracted, and the median second counts; for allocations, the lowest. Noise is the median deviation of these seconds, plus that at rest. Background work is left out: the compiler, the garbage collector, the cluster controller, scrubbing, retention checks, RocksDB's flushes and compactions, and kernel threads.",
@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         })
 public final class CostCommand implements Callable<Integer> {
     private static final String WORDS =
-            "a unit (record, handled, transaction, stage, round, batch, bulk, idle), a path (native, kafka, http), plain or tls, or several of these as in batch-kafka-tls";
+            "a unit (record, handled, transaction, stage, trigger, round, batch, bulk, idle), a path (native, kafka, http), plain or tls, or several of these as in batch-kafka-tls";
     private static final int MOST_SECONDS = 20;
 
     @Option(

@@ -35,7 +35,7 @@ record Floor(int requests, int answers, int rounds, int stored, int delivered) {
                                     ? new Floor(2, 2, 2, 1, 0)
                                     : new Floor(1, 1, nodes == 1 ? 1 : 2, 1, 0);
                     // The event and then the result.
-                    case STAGE -> new Floor(pushes ? 2 : 3, 3, 2, 2, 1);
+                    case STAGE, TRIGGER -> new Floor(pushes ? 2 : 3, 3, 2, 2, 1);
                     case ROUND -> new Floor(1, 2, 1, 1, 2);
                     case IDLE -> new Floor(0, 0, 0, 0, 0);
                 };

@@ -29,7 +29,7 @@ final class HttpWork {
                             settle(
                                     "/pipelines/" + name + "/stages/only",
                                     "\"outputs\":{\"out\":" + record + "}");
-            case BULK, ROUND ->
+            case TRIGGER, ROUND, BULK ->
                     throw new IllegalArgumentException("only the native path has this unit");
             case BATCH ->
                     () -> post("/streams/" + name + "/records", "application/x-ndjson", lines);

@@ -20,7 +20,7 @@ record KafkaWork(Scene scene, Door door) {
             case RECORD, BATCH -> sending(producer(config()), unit.records());
             case HANDLED -> handled();
             case TRANSACTION -> transaction();
-            case STAGE, ROUND, BULK, IDLE ->
+            case STAGE, TRIGGER, ROUND, BULK, IDLE ->
                     throw new IllegalArgumentException("no such work: " + unit);
         };
     }

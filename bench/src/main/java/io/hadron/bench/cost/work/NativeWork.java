@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /** Causes work with the Java client. */
 record NativeWork(Scene scene, Door door) {
@@ -24,7 +25,8 @@ record NativeWork(Scene scene, Door door) {
             }
             case HANDLED -> handled(value);
             case TRANSACTION -> transaction(value);
-            case STAGE -> stage(value);
+            case STAGE -> stage(value, () -> Event.record(null, value));
+            case TRIGGER -> stage(value, () -> Event.ofType("order.created", value).key("order"));
             case ROUND -> round(value);
             case BATCH, BULK -> {
                 // Unlike a bare socket, the publisher waits until the leader serves.
@@ -84,7 +86,7 @@ record NativeWork(Scene scene, Door door) {
         };
     }
 
-    private Work stage(byte[] value) {
+    private Work stage(byte[] value, Supplier<Event> trigger) {
         Semaphore calls = new Semaphore(0);
         scene.own(
                 client().stage(scene.name(), "only")
@@ -94,7 +96,7 @@ record NativeWork(Scene scene, Door door) {
                         }));
         Publisher publisher = publisher();
         return () -> {
-            publisher.publish(Event.record(null, value));
+            publisher.publish(trigger.get());
             await(calls, 1);
         };
     }

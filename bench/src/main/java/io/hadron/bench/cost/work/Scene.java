@@ -29,7 +29,7 @@ public final class Scene {
     /** Creates the objects, and connects the client. */
     public Work open(Unit unit, Protocol protocol, boolean tls) throws Exception {
         create("Stream", "partitions: 1, replicas: " + cluster.members().size());
-        if (unit == Unit.STAGE) {
+        if (unit == Unit.STAGE || unit == Unit.TRIGGER) {
             create(
                     "Pipeline",
                     "input: "

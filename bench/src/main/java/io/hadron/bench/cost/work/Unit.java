@@ -13,6 +13,8 @@ public enum Unit {
     TRANSACTION(1),
     /** One event starts a pipeline of one stage, whose worker returns one output. */
     STAGE(1),
+    /** As a stage, for an event whose id is remembered and whose key is inherited. Only native. */
+    TRIGGER(1),
     /** The worker of a stage returns the output that begins its next round. Only native. */
     ROUND(1),
     /** One request publishes many records. */
