@@ -58,7 +58,7 @@ record LetterStates(
     /** Returns the number of a partition's records that no redrive has finished, or more. */
     long unfinished(PartitionOffsets offsets) {
         GroupInfo.Partition part = partitions.get(offsets.partition());
-        return part == null ? offsets.records() : part.lag();
+        return part == null ? offsets.records() : Math.min(offsets.records(), part.lag());
     }
 
     /** Tells whether only the node knows the state of a letter. */
