@@ -4,6 +4,7 @@ import static io.hadron.operations.LocalCall.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.HadronClient;
+import io.hadron.client.StageOutcome;
 import io.hadron.operations.LocalCall;
 import io.hadron.testkit.LocalHadron;
 import org.junit.jupiter.api.AutoClose;
@@ -68,6 +69,24 @@ class SharedLettersTest {
         DeadLetterOperations.purge(desk, desk.owner("billing"), _ -> reject("billing", "b3"));
         assertThat(desk.show("billing")).containsExactly("b3");
         assertThat(desk.redrive("billing")).isOne();
+    }
+
+    @Test
+    void aPipelinePurgesOnlyItsOwnLetters() {
+        hadron.applyYaml(
+                """
+                {kind: Stream, metadata: {name: carts}}
+                ---
+                {kind: Pipeline, metadata: {name: p}, spec: {input: carts, deadLetter: dead, stages: [{name: a}]}}
+                """);
+        var _ = hadron.stage("p", "a").handle(_ -> StageOutcome.reject("no"));
+        hadron.publish("carts", LocalCall.record("p1"));
+        assertThat(desk.show("p")).containsExactly("p1");
+
+        assertThat(desk.purge("p")).isOne();
+        assertThat(desk.show("p")).isEmpty();
+        assertThat(desk.redrive("p")).isZero();
+        assertThat(desk.list()).containsExactlyInAnyOrder("billing 2 2", "shipping 1 1", "p 0 0");
     }
 
     @Test
