@@ -252,7 +252,7 @@ class FindingsTest {
                                 .check(new Caller(broken, Duration.ZERO, ZoneOffset.UTC), "")
                                 .json())
                 .extracting(one -> one.kind() + " " + one.count())
-                .containsExactly("cannot-check 17");
+                .containsExactly("cannot-check 18");
     }
 
     @Test

@@ -134,6 +134,7 @@ class RestoreTest {
         GroupInfo sink = admin.group(work(Kind.CONNECTOR, "hook").group());
         assertThat(sink.paused()).isTrue();
         assertThat(sink.lag()).isEqualTo(3);
+        assertThat(work(Kind.CONNECTOR, "hook").spec().get("ordering")).isEqualTo("key");
         for (SavedDocument saved : newest().contents().documents()) {
             if (!saved.ref().name().equals("clicks") && !Owned.isOwned(saved.ref().name())) {
                 assertHas(
@@ -143,14 +144,20 @@ class RestoreTest {
         }
     }
 
-    /** Later versions may render more fields. */
+    /** Later versions may render more fields. The defaults that this one wrote are no choices. */
     private static void assertHas(DocumentView document, DocumentView saved) {
         assertThat(document.fields().get("metadata")).isEqualTo(saved.fields().get("metadata"));
         assertThat(document.yaml()).doesNotContain("restor", "mirror");
         saved.spec()
                 .fields()
-                .forEach((field, value) ->
-                        assertThat(document.spec().fields()).containsEntry(field, value));
+                .forEach((field, value) -> {
+                    if (field.equals("ordering")
+                            || (field.equals("maxDeliveries") && saved.deadLetter().isEmpty())) {
+                        assertThat(document.spec().fields()).doesNotContainKey(field);
+                    } else {
+                        assertThat(document.spec().fields()).containsEntry(field, value);
+                    }
+                });
     }
 
     private void assertRefused(

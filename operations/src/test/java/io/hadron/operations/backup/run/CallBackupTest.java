@@ -128,8 +128,11 @@ class CallBackupTest extends TwoSites {
         awaitWaiting(old, 1);
         await().atMost(WAIT).until(() -> children(old) == 1);
 
-        restore(source.point(), "orders");
-        replaceParent(unread);
+        // While its caller's input is taken, the child comes alone.
+        fresh.applyYaml("{kind: Stream, metadata: {name: orders}}");
+        assertThat(restore(source.point(), "parcels").restored().instances()).isOne();
+        fresh.admin().delete(List.of(source.ref()), true);
+        restore(unread, "orders");
         fresh.admin().pipelines().resume("p");
         awaitWaiting(fresh, 1);
         print(fresh);

@@ -58,7 +58,7 @@ final class OutputFacts implements AutoCloseable {
             ---
             kind: Group
             metadata: {namespace: shop, name: billing}
-            spec: {stream: orders, deadLetter: letters, ackTimeout: 30s, maxDeliveries: 1, start: first}
+            spec: {stream: orders, ordering: none, deadLetter: letters, ackTimeout: 30s, maxDeliveries: 1, start: first}
             """;
 
     private final Facts facts = new Facts();
