@@ -62,3 +62,21 @@ tests:
           - exp_labels: {severity: warning, link: eu}
             exp_annotations: {summary: "Mirrors are more than a minute behind their source. See hadron link status eu."}
       - {eval_time: 15m, alertname: HadronLinkBehind, exp_alerts: []}
+
+  - name: lost records alert at once, and held ones when they stay
+    interval: 1m
+    input_series:
+      - {series: 'hadron_retention_held_records{namespace="shop", stream="orders", holder="Group/shop/billing"}', values: 3x20}
+      - {series: 'hadron_retention_lost_records{namespace="shop", stream="scans", holder="Pipeline/shop/archive"}', values: 2x20}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: HadronRecordsLost
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: shop, stream: scans, holder: Pipeline/shop/archive}
+            exp_annotations: {summary: "The retention.size of a stream has deleted unfinished records. See hadron describe Pipeline/shop/archive."}
+      - {eval_time: 10m, alertname: HadronRecordsHeld, exp_alerts: []}
+      - eval_time: 18m
+        alertname: HadronRecordsHeld
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: shop, stream: orders, holder: Group/shop/billing}
+            exp_annotations: {summary: "A consumer keeps records beyond their time, so its stream grows. See hadron describe Group/shop/billing."}
