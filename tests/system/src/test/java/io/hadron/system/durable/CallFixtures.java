@@ -30,7 +30,7 @@ final class CallFixtures {
         child.apply(
                 "Pipeline",
                 "$",
-                "input: $, triggers: [never], returns: [print.label], stages: [{name: print, outputs: [{name: label}]}]");
+                "input: $, triggers: [never], historyTime: 1d, returns: [print.label], stages: [{name: print, outputs: [{name: label}]}]");
         parent.apply(
                 "Pipeline",
                 "$",

@@ -122,16 +122,12 @@ final class GroupFixtures {
         user.apply("Group", "$", "stream: $-input, deadLetter: $");
         user.post("/streams/default/$-input/records", "a");
         user.settle(user.receive(GROUP), "'reject':'bad'");
-        until(() ->
-                user.values("$").size() == 1
-                        && user.admin()
-                                        .group(user.name)
-                                        .partitions()
-                                        .getFirst()
-                                        .counts()
-                                        .deadLettering()
-                                == 0);
+        until(() -> user.values("$").size() == 1 && hasSentLetters(user));
         return () -> StreamFixtures.fateOf(user.values("$"), "a");
+    }
+
+    private static boolean hasSentLetters(User user) {
+        return user.admin().group(user.name).partitions().getFirst().counts().deadLettering() == 0;
     }
 
     /** The first letter comes after the first copy, which therefore lacks the stream. */
@@ -141,7 +137,7 @@ final class GroupFixtures {
                 () -> {
                     user.publish("a");
                     user.settle(user.receive(GROUP), "'reject':'bad'");
-                    until(() -> user.admin().group(user.name).lag() == 0);
+                    until(() -> user.get("/dlq/default/$").size() == 1 && hasSentLetters(user));
                 };
         return () -> {
             until(() -> user.admin().group(user.name).isComplete());

@@ -127,11 +127,11 @@ final class LoopFixtures {
         };
     }
 
-    /** The tenant is the key. */
+    /** The tenant is the key, so the order of keys must not be what queues an instance. */
     static Callable<Fate> tenants(User user) {
-        create(user, "tenants: {maxParallel: 1}, stages: [{name: ship}]");
+        create(user, "ordering: none, tenants: {maxParallel: 1}, stages: [{name: ship}]");
         order(user, "large");
-        String queued = order(user, "large");
+        String queued = "0/" + user.publish("large", "type=created", "id=second").get("offset");
         await(user, queued, "QUEUED");
         return () -> {
             String small = order(user, "small");

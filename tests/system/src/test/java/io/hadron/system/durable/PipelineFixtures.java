@@ -47,7 +47,8 @@ final class PipelineFixtures {
         user.apply(
                 "Pipeline",
                 "$",
-                "input: $, triggers: [created], unique: key, stages: [" + stages + "]");
+                "input: $, triggers: [created], unique: key, historyTime: 1d, stages: [%s]"
+                        .formatted(stages));
     }
 
     /** Returns the id of the instance. */
@@ -126,7 +127,7 @@ final class PipelineFixtures {
         user.apply(
                 "Pipeline",
                 "$",
-                "input: $, stages: [{name: nap, await: {timeout: 7d}}, {name: undo, onFailure: [nap]}]");
+                "input: $, ordering: none, stages: [{name: nap, await: {timeout: 7d}}, {name: undo, onFailure: [nap]}]");
         String first = order(user, "a");
         try (Publisher publisher = user.client().publisher(user.name)) {
             for (int i = 1; i < count; i++) {
