@@ -339,9 +339,24 @@ class GroupTest {
     }
 
     @Test
+    void aGroupKeepsWhatItRejectsUntilItIsSentBack() {
+        String namespace = NODE.namespaceWithOrders();
+        String name = namespace + "/billing";
+        group(namespace, "");
+        NODE.run("pub", namespace + "/orders", "30 EUR");
+        assertThat(NODE.run("group", "next", name, "--reject", "no card").err())
+                .contains("hadron dlq show");
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> NODE.run("dlq", "show", name).out().contains("no card"));
+        assertThat(NODE.run("dlq", "redrive", name).json().path("redriven").asInt()).isOne();
+        assertThat(NODE.run("group", "next", name, "--ack").out()).contains("30 EUR");
+    }
+
+    @Test
     void aGroupWithoutDeadLettersSaysSo() {
         String namespace = NODE.namespaceWithOrders();
-        group(namespace, "");
+        group(namespace, ", deadLetter: none");
         CliRun run = NODE.run("dlq", "show", namespace + "/billing");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("has no dead-letter stream").contains("deadLetter:");

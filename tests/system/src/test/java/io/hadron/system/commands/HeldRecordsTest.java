@@ -106,6 +106,17 @@ class HeldRecordsTest {
     }
 
     @Test
+    void aSinkWithoutAWorkerKeepsItsRecordsAndIsNamed() {
+        node.apply("Stream", "prices", A_SECOND);
+        node.apply("Account", "crm", "endpoint: 'https://crm.invalid'");
+        node.apply("Connector", "hook", "sink: webhook, input: prices, account: crm");
+        long offset = publish("prices", "4.20");
+        assertThat(finding("held-records", "Connector/default/hook").get("text").asText())
+                .contains("default/prices");
+        assertThat(first("prices")).isLessThanOrEqualTo(offset);
+    }
+
+    @Test
     void sizeDeletesUnreadRecordsAndThatIsCritical() throws IOException {
         node.apply("Stream", "scans", "retention: {size: 1MiB}");
         node.apply("Pipeline", "archive", "input: scans, stages: [{name: store}]");

@@ -215,6 +215,35 @@ class PipelinesTest {
     }
 
     @Test
+    void aCancellationRefundsUnlessItAbandons() {
+        node.apply(
+                """
+                kind: Pipeline
+                metadata: {namespace: %s, name: p}
+                spec:
+                  input: in
+                  triggers: [order.*]
+                  stages:
+                    - {name: charge}
+                    - {name: ship, after: [charge]}
+                    - {name: refund, onFailure: [ship]}
+                """
+                        .formatted(namespace));
+        String refunded = order("1");
+        work("charge", "true");
+        run("pipeline", "cancel", "p", refunded);
+        work("refund", "true");
+        await().until(() -> show(refunded).path("state").asText().equals("CANCELLED"));
+
+        String abandoned = order("2");
+        work("charge", "true");
+        assertThat(attempt("pipeline", "cancel", "p", abandoned, "--abandon", "--compensate").code())
+                .isEqualTo(ExitCode.USAGE);
+        run("pipeline", "cancel", "p", abandoned, "--abandon");
+        assertThat(show(abandoned).path("state").asText()).isEqualTo("CANCELLED");
+    }
+
+    @Test
     void eventsThatMatchNoTriggerAreCounted() {
         run("pub", "in", "--type", "invoice.sent", "v");
         order("v");

@@ -157,6 +157,30 @@ class SchemaTest {
     }
 
     @Test
+    void anObjectThatLeavesTheFilesOfItsBranchIsKeptOrPrunedOnRequest() {
+        String namespace = NODE.namespace();
+        String old = "Stream/" + namespace + "/old";
+        assertThat(deploy(namespace, "old", "1").code()).isZero();
+        CliRun refused = deploy(namespace, "new", "2");
+        assertThat(refused.code()).isEqualTo(4);
+        assertThat(refused.err()).contains(old, "--prune", "--keep");
+        assertThat(deploy(namespace, "new", "2 --prune --keep").code()).isEqualTo(2);
+        assertThat(deploy(namespace, "new", "2 --keep").code()).isZero();
+        assertThat(deploy(namespace, "new", "3 --prune").err()).contains("--allow-data-loss");
+        assertThat(NODE.run("get", old).code()).isZero();
+        assertThat(deploy(namespace, "new", "3 --prune --allow-data-loss " + old).code()).isZero();
+        assertThat(NODE.run("get", old).code()).isEqualTo(3);
+    }
+
+    /** Applies one stream as the whole of a branch that has the namespace's name. */
+    private static CliRun deploy(String namespace, String stream, String revisionAndFlags) {
+        return NODE.runWith(
+                TestNode.stream(namespace, stream, 1),
+                ("apply -f - --branch " + namespace + " --revision " + revisionAndFlags)
+                        .split(" "));
+    }
+
+    @Test
     void allProblemsComeWithFileAndLine() throws IOException {
         Path bad =
                 Files.writeString(
