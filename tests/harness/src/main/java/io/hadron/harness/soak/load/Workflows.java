@@ -48,8 +48,10 @@ final class Workflows implements Load {
 
     @Override
     public void begin(Epoch epoch) throws Exception {
+        // The first epoch begins on the old build, which is safe only with written options.
+        String documents = epoch.number() == 1 ? Shop.carefulDocuments() : Shop.documents();
         // With the defaults, the history and the ids of triggers would grow for hours.
-        site.apply(with(with(Shop.documents(), "history: 100"), "dedupe: 10m"));
+        site.apply(with(with(documents, "history: 100"), "dedupe: 10m"));
         services = new Services();
         casualties = new Casualties();
         var next = new Customers(site.client(), services.ledger(), epoch.seed(), earlierOrders);
