@@ -179,7 +179,10 @@ final class ShopPartition {
         return term == null ? null : term.view().pipeline(id);
     }
 
-    /** Tells whether the whole input is read, and all outputs are in their streams. */
+    /**
+     * Tells whether the whole input is read, all outputs are in their streams, and no expiry of
+     * ended instances waits for its commit.
+     */
     boolean hasCaughtUp() {
         long end = input.visible().isEmpty() ? 0 : input.visible().lastKey() + 1;
         return Stream.of(replays.view(), leaderView())
@@ -188,6 +191,7 @@ final class ShopPartition {
                                 && !view.isFollowing()
                                 && view.head() >= end
                                 && view.unplaced() == 0
+                                && view.instances(0, false).count() == instances().size()
                                 && view.pipeline.notices.size() == 0);
     }
 
