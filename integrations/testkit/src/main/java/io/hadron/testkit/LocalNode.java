@@ -108,14 +108,23 @@ final class LocalNode implements AutoCloseable {
     }
 
     static LocalNode start(SecurityMode mode) {
+        return start(mode, FeatureLevel.NEWEST);
+    }
+
+    private static LocalNode start(SecurityMode mode, int level) {
         try {
-            return new LocalNode(mode);
+            return new LocalNode(mode, level);
         } catch (IOException e) {
             throw new UncheckedIOException("the local broker cannot listen on loopback", e);
         }
     }
 
-    private LocalNode(SecurityMode mode) throws IOException {
+    /** Starts at an older feature level, for tests of the upgrade. */
+    static LocalNode startAt(int level) {
+        return start(SecurityMode.OPEN, level);
+    }
+
+    private LocalNode(SecurityMode mode, int level) throws IOException {
         config =
                 ConfigLoader.fromEnvironment(
                         Map.of(
@@ -154,7 +163,7 @@ final class LocalNode implements AutoCloseable {
         shard.start();
         director.expect(1);
         long now = shard.now().toEpochMilli();
-        var _ = controller.apply(new MetadataCommand.RaiseLevel(null, FeatureLevel.NEWEST, now));
+        var _ = controller.apply(new MetadataCommand.RaiseLevel(null, level, now));
         NodeProfile profile =
                 new NodeProfile(address(), "", "", new TreeMap<>(), PeerVersions.of(VERSION));
         MetadataOutcome started =

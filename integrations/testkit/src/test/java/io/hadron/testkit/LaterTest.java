@@ -192,7 +192,7 @@ class LaterTest extends LocalTest {
     @ValueSource(booleans = {false, true})
     void anOverduePostponementAddsNoDoubt(boolean failsOnce) {
         pipeline(
-                "stages: [{name: a, retry: {maxAttempts: 5, within: 1h}}, {name: undo, onFailure: [a]}]");
+                "stages: [{name: a, retry: {maxAttempts: 5, within: 1h, onUnknown: fail}}, {name: undo, onFailure: [a]}]");
         stage(task ->
                 failsOnce && task.attempt() == 2
                         ? StageOutcome.retryLater(MINUTE)

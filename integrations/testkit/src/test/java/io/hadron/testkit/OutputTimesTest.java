@@ -99,8 +99,8 @@ class OutputTimesTest extends LocalTest {
         pipeline(
                 "stages: [{name: a, retry: {maxAttempts: 1}, outputs: [{name: o, stream: small}]}]");
         work("a", task -> output(task.root().valueText()));
-        publish("k", "x".repeat(100));
-        assertThat(state(publish("k", "x".repeat(101)))).isEqualTo("PARKED");
+        publish("k", "x".repeat(99)); // the inherited key counts
+        assertThat(state(publish("k", "x".repeat(100)))).isEqualTo("PARKED");
         assertThat(values("small")).hasSize(1);
     }
 
@@ -136,7 +136,7 @@ class OutputTimesTest extends LocalTest {
                                                             .deliverAfter(Duration.ofHours(1));
                                             default -> EVENT;
                                         }));
-        assertThat(state(publish("k", "keyless"))).isEqualTo("PARKED");
+        assertThat(state("0/" + hadron.publish("in", EVENT).offset())).isEqualTo("PARKED");
         assertThat(state(publish("k", "delayed"))).isEqualTo("PARKED");
         assertThat(state(publish("k", null))).isEqualTo("DONE");
         assertThat(hadron.outputs("table")).singleElement().matches(Message::isTombstone);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The idempotency keys of the children of one call, and the work that they have undone. */
 class VirtualCallKeysTest extends LocalTest {
     private static final String SHOP =
-            "{name: book}, {name: charge, after: [book], retry: {maxAttempts: 1}, outputs: [{name: o}]}, {name: ship, after: [charge]}, ";
+            "{name: book}, {name: charge, after: [book], retry: {maxAttempts: 1, onUnknown: fail}, outputs: [{name: o}]}, {name: ship, after: [charge]}, ";
     private static final String REFUND =
             "{name: undo, onFailure: [ship], dependencies: [charge.o], undoes: [charge]}";
 

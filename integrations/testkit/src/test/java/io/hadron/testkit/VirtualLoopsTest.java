@@ -177,7 +177,7 @@ class VirtualLoopsTest extends LocalTest {
         child(
                 "out",
                 "returns: [x.o], deadLetter: letters,",
-                "{name: x, retry: {maxAttempts: 1}, outputs: [{name: o}]}");
+                "{name: x, retry: {maxAttempts: 1, onUnknown: fail}, outputs: [{name: o}]}");
         stages("", ORDER);
         List<String> keys = new CopyOnWriteArrayList<>();
         hadron.stage("c", "x")
