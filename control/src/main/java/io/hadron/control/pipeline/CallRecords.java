@@ -162,7 +162,7 @@ final class CallRecords {
                 Objects.requireNonNull(Events.of(record, headers, view.findsByKey(), _ -> true));
         TenantSpec tenants = view.graph().spec().tenants();
         long own = Events.tenant(record, tenants);
-        // An output has neither the key nor the headers of the caller's event.
+        // An output lacks the headers of the caller's event, and an item of a list its key too.
         var context =
                 new StartContext(
                         own != 0 || tenants == null ? own : Long.parseLong(parts[8]),

@@ -24,7 +24,6 @@ import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.RecordView;
-import io.hadron.proto.batch.RedriveAddress;
 import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.batch.UnwrappedRecord;
 import io.hadron.proto.batch.WorkIds;
@@ -179,11 +178,6 @@ final class Events {
         if (source != null) {
             sha.update(source);
         }
-        // The addressee of a redrive is meant to get the event again, once for each letter.
-        ByteBuffer letter = record.header(ReservedHeaders.REDRIVEN_FROM);
-        if (letter != null && record.header(RedriveAddress.HEADER) != null) {
-            sha.update(letter);
-        }
         return ByteBuffer.wrap(sha.digest()).getLong() | 1;
     }
 
@@ -214,6 +208,20 @@ final class Events {
         BatchReader reader = BatchRecords.open(BatchView.of(bytes.slice(), 0));
         Invariant.check(reader.next(), "a stored event without a record");
         return reader.record();
+    }
+
+    /** Returns a copy of a stored record with a key. */
+    static ByteBuffer withKey(ByteBuffer bytes, ByteBuffer key) {
+        RecordView record = record(bytes);
+        List<RecordHeader> headers = record.headers();
+        long bound =
+                BatchBuilder.singleRecordBound(
+                        key.remaining(), Math.max(0, record.valueSize()), headers);
+        BatchBuilder builder = builder(Math.toIntExact(bound));
+        Invariant.check(
+                builder.tryAppend(Math.max(0, record.timestamp()), key, record.value(), headers),
+                "no room for a record with its key");
+        return builder.build(ProducerStamp.NONE, Compression.NONE);
     }
 
     /** Returns the size of a stored record as publishers compare it with maxRecordSize. */

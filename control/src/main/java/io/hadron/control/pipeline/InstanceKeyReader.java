@@ -1,33 +1,37 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.core.pipeline.decide.ConnectedWorker;
-import io.hadron.core.pipeline.model.InputEvent;
 import io.hadron.core.pipeline.state.PayloadRef;
-import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.pipeline.view.PipelinesView.Held;
 import io.hadron.proto.wire.TaskReport;
 import io.hadron.proto.wire.TaskReportRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the keys that the outputs of one request may inherit. The state has only their hashes, so
- * they come from the instances' events in the log, which are usually cached. Shard thread only.
+ * they come from the starts of the instances' events in the log, which are usually cached. Shard
+ * thread only.
  */
 final class InstanceKeyReader {
+    /** Holds the start of a stored event with a usual key. A longer key takes a second read. */
+    private static final int START_BYTES = 512;
+
     private final PipelineWriter writer;
     private final List<ReportedOutput> outputs;
-    private final List<PayloadRef> events = new ArrayList<>();
-    private final List<Wanted> wanted = new ArrayList<>();
+    private final List<Heirs> heirs = new ArrayList<>();
+
+    /** For each of the heirs, the range of their event that is read. */
+    private final List<PayloadRef> starts = new ArrayList<>();
+
     private int next;
     private boolean returned;
 
-    /** The positions of an output, and of the event that has its key. */
-    private record Wanted(int output, int event) {}
+    /** The positions of the outputs of one task, and its event. */
+    private record Heirs(int first, int end, PayloadRef event) {}
 
     InstanceKeyReader(PipelineWriter writer, List<ReportedOutput> outputs) {
         this.writer = writer;
@@ -47,67 +51,85 @@ final class InstanceKeyReader {
     void add(@Nullable Held task, int count) {
         int first = next;
         next += count;
-        if (task == null || task.keyHash() == InputEvent.NO_KEY) {
+        if (task == null || !KeyInheritance.concerns(task)) {
             return;
         }
-        int before = wanted.size();
         for (int i = first; i < next; i++) {
-            if (outputs.get(i).instanceKey() == null && outputs.get(i).lacksKey()) {
-                wanted.add(new Wanted(i, events.size()));
+            if (outputs.get(i).lacksKey()) {
+                PayloadRef event = task.event();
+                heirs.add(new Heirs(i, next, event));
+                starts.add(event.range(0, Math.min(START_BYTES, event.size())));
+                return;
             }
-        }
-        if (wanted.size() > before) {
-            PipelineView view = Objects.requireNonNull(writer.view.pipeline(task.ref().pipeline()));
-            events.add(Objects.requireNonNull(view.instance(task.ref().offset())).root());
         }
     }
 
     /**
-     * Reads the keys. Both this method and the receiver run within a {@link PipelineWriter#change}.
+     * Reads the keys.
      *
-     * @param then gets all outputs, possibly before this method returns
-     * @param lost runs if the term ends during the read, or in a receiver that runs after it
+     * @param then gets all outputs once, before this method returns or as a task of its own. They
+     *     have no keys if the read has failed, or if the term has ended
      */
-    void read(Consumer<List<ReportedOutput>> then, Runnable lost) {
-        if (events.isEmpty()) {
+    void read(Consumer<List<ReportedOutput>> then) {
+        if (heirs.isEmpty() || writer.isEnded()) {
             then.accept(outputs);
-            return;
-        }
-        Runnable load =
-                () -> Outlines.load(writer.payloads, events, 0, found -> give(found, then, lost));
-        long end = writer.log.committedEnd();
-        if (events.stream().allMatch(event -> event.logOffset() >= 0 && event.logOffset() < end)) {
-            load.run();
+        } else if (areCommitted()) {
+            load(then);
         } else {
             // An event has just moved within the log.
             writer.hurry();
-            writer.afterCommit(() -> writer.shard.execute(load), lost);
+            writer.afterCommit(() -> load(then), () -> give(outputs, then));
         }
         returned = true;
     }
 
-    private void give(
-            List<Outlines.Outline> found, Consumer<List<ReportedOutput>> then, Runnable lost) {
-        List<ByteBuffer> keys = found.stream().map(InstanceKeyReader::keyOf).toList();
-        List<ReportedOutput> all = new ArrayList<>(outputs);
-        for (Wanted each : wanted) {
-            // An unread key is empty, and so does not have the instance's hash.
-            ByteBuffer key = keys.isEmpty() ? ByteBuffer.allocate(0) : keys.get(each.event());
-            all.set(each.output(), new ReportedOutput(all.get(each.output()).bytes(), null, key));
-        }
-        if (!returned) {
-            then.accept(all);
-            return;
-        }
-        writer.shard.execute(() -> {
-            if (!writer.change(() -> then.accept(all))) {
-                lost.run();
+    private boolean areCommitted() {
+        long end = writer.log.committedEnd();
+        for (PayloadRef start : starts) {
+            if (start.logOffset() < 0 || start.logOffset() >= end) {
+                return false;
             }
-        });
+        }
+        return true;
     }
 
-    private static ByteBuffer keyOf(Outlines.Outline event) {
-        byte[] key = Events.record(event.record()).copyKey();
-        return key == null ? ByteBuffer.allocate(0) : ByteBuffer.wrap(key);
+    private void load(Consumer<List<ReportedOutput>> then) {
+        writer.payloads.load(starts, loaded -> arrived(loaded.payloads(), then));
+    }
+
+    /**
+     * @param found empty if the read has failed
+     */
+    private void arrived(List<ByteBuffer> found, Consumer<List<ReportedOutput>> then) {
+        List<ReportedOutput> all = new ArrayList<>(outputs);
+        boolean whole = true;
+        for (int i = 0; i < found.size(); i++) {
+            Heirs each = heirs.get(i);
+            ByteBuffer start = found.get(i);
+            // One byte beyond the limit is enough for the refusal.
+            int size = Math.clamp(Outlines.seekKey(start), 0, KeyInheritance.MOST_BYTES + 1);
+            if (size > start.remaining()) {
+                starts.set(i, each.event().range(0, start.position() + size));
+                whole = false;
+                continue;
+            }
+            ByteBuffer key = start.slice(start.position(), size);
+            for (int output = each.first(); output < each.end(); output++) {
+                all.set(output, all.get(output).withInstanceKey(key));
+            }
+        }
+        if (whole) {
+            give(all, then);
+        } else {
+            load(then);
+        }
+    }
+
+    private void give(List<ReportedOutput> all, Consumer<List<ReportedOutput>> then) {
+        if (returned) {
+            writer.shard.execute(() -> then.accept(all));
+        } else {
+            then.accept(all);
+        }
     }
 }

@@ -1,23 +1,15 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.control.pipeline.OutputChecks.Refused;
-import io.hadron.core.machine.Invariant;
-import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StageSpec;
 import io.hadron.core.model.TypePattern;
 import io.hadron.core.pipeline.model.InputEvent;
-import io.hadron.core.pipeline.model.PipelineLimits;
-import io.hadron.core.pipeline.view.PipelinesView;
+import io.hadron.core.pipeline.view.PipelinesView.Held;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.batch.BatchBuilder;
-import io.hadron.proto.batch.BatchCodec;
-import io.hadron.proto.batch.Compression;
-import io.hadron.proto.batch.ProducerStamp;
-import io.hadron.proto.batch.RecordHeader;
-import io.hadron.proto.batch.RecordView;
 import io.hadron.proto.batch.ReservedHeaders;
+import io.hadron.proto.batch.UnwrappedRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,23 +20,44 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyInheritance {
     /** A list repeats the key up to 1,000 times, and all outputs share one record of the log. */
-    private static final int MOST_BYTES = 256 << 10;
+    static final int MOST_BYTES = 256 << 10;
 
     private final PipelineWriter writer;
-    private final PipelinesView.Held held;
+    private final Held held;
     private int inheritedBytes;
 
-    KeyInheritance(PipelineWriter writer, PipelinesView.Held held) {
+    /** The pipelines with {@code unique}. Null until a list needs them. */
+    private @Nullable List<PipelineInfo> unique;
+
+    KeyInheritance(PipelineWriter writer, Held held) {
         this.writer = writer;
         this.held = held;
     }
 
-    /** Returns the output as it is stored. */
-    ReportedOutput apply(StageSpec.Output declared, ReportedOutput output) throws Refused {
-        if (writer.metadata().featureLevel() < FeatureLevel.SAFE_DEFAULTS || !output.lacksKey()) {
+    /** Tells whether any output of a task may inherit a key. */
+    static boolean concerns(Held task) {
+        for (int output = 0; output < task.spec().outputs().size(); output++) {
+            if (mayInherit(task, output)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The children that a list without a stream starts must not share a partition, or events. */
+    private static boolean mayInherit(Held task, int position) {
+        return task.keyHash() != InputEvent.NO_KEY
+                && (task.spec().outputs().get(position).stream() != null
+                        || !task.spec().givesList(position));
+    }
+
+    /** Returns a record of the output at a position, as it is stored. */
+    ReportedOutput apply(int position, ReportedOutput output) throws Refused {
+        if (!writer.view.hasSafeDefaults() || !output.lacksKey()) {
             return output;
         }
-        boolean list = declared.many() || held.spec().each() != null;
+        StageSpec.Output declared = held.spec().outputs().get(position);
+        boolean list = held.spec().givesList(position);
         StreamInfo stream =
                 declared.stream() == null ? null : writer.metadata().stream(declared.stream());
         if (list && stream != null && stream.spec().retention().compact()) {
@@ -54,18 +67,18 @@ final class KeyInheritance {
                             .formatted(declared.name(), stream.name()),
                     "Give each record a key. With the instance's key, they would replace each other.");
         }
-        // The children that a list without a stream starts must not share a partition, or events.
-        if (held.keyHash() == InputEvent.NO_KEY
-                || (stream == null ? list : wouldBeIgnored(stream, list, output))
+        if (!mayInherit(held, position)
+                || (stream != null && wouldBeIgnored(stream, list, output))
                 || lacksHeap(output)) {
             return output;
         }
-        return new ReportedOutput(withKey(output, key(declared.name(), output)), null);
+        return new ReportedOutput(
+                Events.withKey(output.bytes(), key(declared.name(), output)), null);
     }
 
     private ByteBuffer key(String name, ReportedOutput output) throws Refused {
         ByteBuffer key = output.instanceKey();
-        if (key == null || hash(key) != held.keyHash()) {
+        if (key == null) {
             throw new Refused(
                     ErrorCode.KEY_REQUIRED,
                     "the output " + name + " has no key, and that of its instance cannot be read",
@@ -76,16 +89,11 @@ final class KeyInheritance {
         if (inheritedBytes > MOST_BYTES) {
             throw new Refused(
                     ErrorCode.RECORD_TOO_LARGE,
-                    "the output " + name + " has no key, and a task inherits 256 KiB of keys at most",
+                    "the output %s has no key, and a task inherits 256 KiB of keys at most"
+                            .formatted(name),
                     "Give the outputs keys of their own.");
         }
         return key;
-    }
-
-    private static long hash(ByteBuffer key) {
-        byte[] bytes = new byte[key.remaining()];
-        key.get(key.position(), bytes);
-        return Events.hash(bytes);
     }
 
     /**
@@ -93,19 +101,27 @@ final class KeyInheritance {
      * the other records of its list, or beside the instance that makes it.
      */
     private boolean wouldBeIgnored(StreamInfo stream, boolean list, ReportedOutput output) {
-        return list
-                ? writer.metadata().pipelines().stream()
-                        .anyMatch(reader -> triggersUnique(reader, stream, output))
-                : triggersUnique(writer.metadata().pipeline(held.ref().pipeline()), stream, output);
+        if (!list) {
+            PipelineInfo own = writer.metadata().pipeline(held.ref().pipeline());
+            return own != null && own.spec().unique() && triggers(own, stream, output);
+        }
+        if (unique == null) {
+            unique =
+                    writer.metadata().pipelines().stream()
+                            .filter(each -> each.spec().unique())
+                            .toList();
+        }
+        return unique.stream().anyMatch(reader -> triggers(reader, stream, output));
     }
 
-    private static boolean triggersUnique(
-            @Nullable PipelineInfo reader, StreamInfo stream, ReportedOutput output) {
-        if (reader == null || !reader.spec().unique() || !reader.streamId().equals(stream.id())) {
+    private static boolean triggers(PipelineInfo reader, StreamInfo stream, ReportedOutput output) {
+        if (!reader.streamId().equals(stream.id())) {
             return false;
         }
         List<String> triggers = reader.spec().triggers();
-        String type = Events.text(Events.record(output.bytes()), ReservedHeaders.TYPE);
+        String type =
+                Events.text(
+                        UnwrappedRecord.of(Events.record(output.bytes())), ReservedHeaders.TYPE);
         if (type == null || triggers.isEmpty()) {
             return triggers.isEmpty();
         }
@@ -114,24 +130,6 @@ final class KeyInheritance {
 
     /** Such an output must not be copied. The check of its size refuses it. */
     private boolean lacksHeap(ReportedOutput output) {
-        int bytes = output.bytes().remaining();
-        return bytes > PipelineLimits.SMALL_BYTES && writer.large.lackOfHeap(bytes) != null;
-    }
-
-    private static ByteBuffer withKey(ReportedOutput output, ByteBuffer key) {
-        RecordView record = Events.record(output.bytes());
-        List<RecordHeader> headers = record.headers();
-        long bound =
-                BatchBuilder.singleRecordBound(
-                        key.remaining(), Math.max(0, record.valueSize()), headers);
-        try (BatchCodec codec = new BatchCodec()) {
-            BatchBuilder builder =
-                    new BatchBuilder(codec).begin(ByteBuffer.allocate(Math.toIntExact(bound)));
-            Invariant.check(
-                    builder.tryAppend(
-                            Math.max(0, record.timestamp()), key, record.value(), headers),
-                    "no room for an output with its key");
-            return builder.build(ProducerStamp.NONE, Compression.NONE);
-        }
+        return output.isLarge() && writer.large.lackOfHeap(output.bytes().remaining()) != null;
     }
 }

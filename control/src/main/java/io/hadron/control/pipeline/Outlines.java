@@ -92,14 +92,24 @@ final class Outlines {
                 FIELD_BYTES,
                 head -> {
                     long base = head.getLong(RecordBatchLayout.BASE_TIMESTAMP);
-                    long _ = number(head.position(RecordBatchLayout.RECORDS)); // length
-                    byte _ = head.get(); // attributes
-                    long timestamp = Math.max(0, base + number(head));
-                    long _ = number(head); // offset
-                    int size = (int) number(head);
+                    long timestamp = Math.max(0, base + timeDelta(head));
+                    int size = seekKey(head);
                     int end = head.position() + Math.max(0, size);
                     readValue(blob, end, timestamp, take(head, size));
                 });
+    }
+
+    /** Moves the start of a stored record to its key, and returns the key's size; -1 = none. */
+    static int seekKey(ByteBuffer head) {
+        long _ = timeDelta(head);
+        long _ = number(head); // offset
+        return (int) number(head);
+    }
+
+    private static long timeDelta(ByteBuffer head) {
+        long _ = number(head.position(RecordBatchLayout.RECORDS)); // length
+        byte _ = head.get(); // attributes
+        return number(head);
     }
 
     private void readValue(PayloadRef blob, int at, long timestamp, byte @Nullable [] key) {

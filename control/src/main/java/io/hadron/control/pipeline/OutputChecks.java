@@ -71,7 +71,7 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
         for (int position = 0; position < declared.size(); position++) {
             for (int i = 0; i < outputs.size(); i++) {
                 if (report.getOutputs(i).getName().equals(declared.get(position).name())) {
-                    ReportedOutput output = keys.apply(declared.get(position), outputs.get(i));
+                    ReportedOutput output = keys.apply(position, outputs.get(i));
                     TargetPartition target =
                             target(declared.get(position), report.getOutputs(i), output);
                     bytes.add(output.bytes());

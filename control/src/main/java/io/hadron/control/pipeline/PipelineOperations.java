@@ -5,7 +5,6 @@ import io.hadron.control.session.Reply;
 import io.hadron.control.stream.ReadRules;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.control.stream.StartSearches;
-import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
@@ -270,7 +269,7 @@ public final class PipelineOperations {
                 request.getRecordsList().stream()
                         .map(each -> new ReportedOutput(ByteBuffer.wrap(each.toByteArray()), null))
                         .toList();
-        if (outputs.isEmpty() || writer.metadata().featureLevel() < FeatureLevel.SAFE_DEFAULTS) {
+        if (outputs.isEmpty() || !writer.view.hasSafeDefaults()) {
             give(request, outputs, who, reply);
             return;
         }
@@ -283,9 +282,7 @@ public final class PipelineOperations {
                     keys.add(
                             writer.view.parked(id, request.getOffset(), request.getStage(), item),
                             outputs.size());
-                    keys.read(
-                            all -> writer.shard.execute(() -> give(request, all, who, reply)),
-                            () -> reply.fail(PipelineTerm.lost(writer)));
+                    keys.read(all -> writer.shard.execute(() -> give(request, all, who, reply)));
                 });
     }
 

@@ -293,7 +293,17 @@ public final class PipelineTerm {
             Reply<TaskReportResponse> reply) {
         if (writer.needsOwnThread()) {
             writer.shard.execute(() -> report(from, request, bytes, reply));
-        } else if (from.isClosed()) {
+        } else if (!from.reports.offer(request, bytes, all -> take(from, request, all, reply))) {
+            reply.fail(Failures.of(ErrorCode.OVERLOADED, "the worker's reports wait for the disk"));
+        }
+    }
+
+    private void take(
+            WorkerChannel from,
+            TaskReportRequest request,
+            List<ReportedOutput> bytes,
+            Reply<TaskReportResponse> reply) {
+        if (from.isClosed()) {
             reply.fail(Failures.of(ErrorCode.UNKNOWN_CHANNEL, "the worker's channel has ended"));
         } else if (!writer.change(() -> reports.take(from, request, bytes, reply))) {
             reply.fail(lost(writer));

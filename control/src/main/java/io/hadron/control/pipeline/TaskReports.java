@@ -3,7 +3,6 @@ package io.hadron.control.pipeline;
 import io.hadron.control.pipeline.OutputChecks.Refused;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Reply;
-import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.DefiniteTaskResult;
@@ -27,7 +26,6 @@ import io.hadron.proto.wire.TaskReportRequest;
 import io.hadron.proto.wire.TaskReportResponse;
 import io.hadron.proto.wire.TaskResumed;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +64,8 @@ final class TaskReports {
             TaskReportRequest request,
             List<ReportedOutput> outputs,
             Reply<TaskReportResponse> reply) {
-        Intake intake = new Intake(from, request, reply);
+        TaskReportResponse.Builder response = TaskReportResponse.newBuilder();
+        List<Completion> completions = new ArrayList<>();
         if (request.hasDemand()) {
             writer.step(
                     new PipelineInput.WorkerDemands(
@@ -78,72 +77,30 @@ final class TaskReports {
         if (request.getDrain()) {
             writer.step(new PipelineInput.WorkerDraining(from.worker));
         }
-        intake.response.addAllResumed(resume(from.worker, request.getResumeList()));
-        if (outputs.isEmpty() || writer.metadata().featureLevel() < FeatureLevel.SAFE_DEFAULTS) {
-            intake.finish(outputs);
-            return;
-        }
-        InstanceKeyReader keys = new InstanceKeyReader(writer, outputs);
-        keys.addAll(from.worker, request);
-        keys.read(intake::finish, intake::lose);
-        // Only completions wait for a read from disk, since no later report concerns their tasks.
-        intake.takeReports(outputs, false);
-    }
-
-    /** The reports of one request, until it is answered. */
-    private final class Intake {
-        final TaskReportResponse.Builder response = TaskReportResponse.newBuilder();
-
-        private final WorkerChannel from;
-        private final TaskReportRequest request;
-        private final Reply<TaskReportResponse> reply;
-        private final List<Completion> completions = new ArrayList<>();
-        private final BitSet taken = new BitSet();
-
-        Intake(WorkerChannel from, TaskReportRequest request, Reply<TaskReportResponse> reply) {
-            this.from = from;
-            this.request = request;
-            this.reply = reply;
-        }
-
-        void takeReports(List<ReportedOutput> outputs, boolean all) {
-            int end = 0;
-            for (int i = 0; i < request.getReportsCount(); i++) {
-                TaskReport report = request.getReports(i);
-                int first = end;
-                end += report.getOutputsCount();
-                if (taken.get(i) || (!all && report.getKind() == TaskReportKind.TASK_COMPLETE)) {
-                    continue;
-                }
-                taken.set(i);
-                Failure refusal =
-                        take(from.worker, report, outputs.subList(first, end), completions);
-                if (refusal != null) {
-                    response.addRefusals(TaskRefusal.newBuilder().setReport(i).setFailure(refusal));
-                } else if (from.worker.isCancelling(report.getToken())) {
-                    response.addCancelling(i);
-                }
-                writer.limit();
+        response.addAllResumed(resume(from.worker, request.getResumeList()));
+        int first = 0;
+        for (int i = 0; i < request.getReportsCount(); i++) {
+            TaskReport report = request.getReports(i);
+            Failure refusal =
+                    take(
+                            from.worker,
+                            report,
+                            outputs.subList(first, first + report.getOutputsCount()),
+                            completions);
+            first += report.getOutputsCount();
+            if (refusal != null) {
+                response.addRefusals(TaskRefusal.newBuilder().setReport(i).setFailure(refusal));
+            } else if (from.worker.isCancelling(report.getToken())) {
+                response.addCancelling(i);
             }
+            writer.limit();
         }
-
-        void finish(List<ReportedOutput> outputs) {
-            if (from.isClosed()) {
-                lose(); // the worker names its attempts again, on another channel
-                return;
-            }
-            takeReports(outputs, true);
-            Runnable answer = () -> reply.answer(response.build());
-            writer.afterCommit(
-                    request.getAfterOutputs()
-                            ? () -> await(new Awaited(completions, response, answer))
-                            : answer,
-                    this::lose);
-        }
-
-        void lose() {
-            reply.fail(PipelineTerm.lost(writer));
-        }
+        Runnable answer = () -> reply.answer(response.build());
+        writer.afterCommit(
+                request.getAfterOutputs()
+                        ? () -> await(new Awaited(completions, response, answer))
+                        : answer,
+                () -> reply.fail(PipelineTerm.lost(writer)));
     }
 
     /** Gives a worker the attempts that it names. It may hear of them after the next commit. */

@@ -43,6 +43,7 @@ public final class WorkerChannel {
     final ConnectedWorker worker;
     final boolean knowsLists;
     final Feed<StageOpened, TaskPush> feed;
+    final ReportQueue reports;
 
     private final PipelineWriter writer;
     private final Deque<AssignedTask> outgoing = new ArrayDeque<>();
@@ -67,6 +68,7 @@ public final class WorkerChannel {
         this.worker = worker;
         this.feed = feed;
         this.writer = writer;
+        this.reports = new ReportQueue(writer, worker);
         this.wake = () -> writer.shard.execute(() -> writer.later(1, this::goOn));
     }
 
@@ -89,16 +91,7 @@ public final class WorkerChannel {
             TaskReportRequest request,
             List<ReportedOutput> outputs,
             Consumer<List<ReportedOutput>> then) {
-        Runnable without = () -> then.accept(outputs);
-        Runnable read =
-                () -> {
-                    InstanceKeyReader keys = new InstanceKeyReader(writer, outputs);
-                    keys.addAll(worker, request);
-                    keys.read(all -> writer.shard.execute(() -> then.accept(all)), without);
-                };
-        if (closed || !writer.change(read)) {
-            without.run();
-        }
+        reports.readKeys(request, outputs, then);
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.client.StageOutcome;
+import io.hadron.core.model.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,6 +21,11 @@ class OutputKeysTest extends LocalTest {
 
     private static Event text(String value) {
         return Event.record(null, value);
+    }
+
+    private static Event structured(String fields) {
+        return text("{\"specversion\":\"1.0\",\"id\":\"1\",\"source\":\"/s\"," + fields + "}")
+                .header("content-type", "application/cloudevents+json");
     }
 
     private List<String> keys(String stream) {
@@ -55,6 +61,67 @@ class OutputKeysTest extends LocalTest {
         String id = "0/" + hadron.publish("in", Event.ofType("go", "{}").key("k")).offset();
 
         assertThat(state(id)).isEqualTo("DONE");
+    }
+
+    @Test
+    void belowLevel20AnOutputStaysWithoutAKey() {
+        try (LocalHadron old = new LocalHadron(LocalNode.startAt(FeatureLevel.HANDLERS))) {
+            old.applyYaml(
+                    """
+                    {kind: Stream, metadata: {name: in}}
+                    ---
+                    {kind: Stream, metadata: {name: out}}
+                    ---
+                    {kind: Pipeline, metadata: {name: p}, spec: {input: in, stages: [{name: a, outputs: [{name: o, stream: out}]}]}}
+                    """);
+            old.stage("p", "a").handle(_ -> output("v"));
+            old.publish("in", Event.record("k", "v"));
+
+            assertThat(old.outputs("out")).singleElement().matches(each -> each.key() == null);
+        }
+    }
+
+    @Test
+    void aLongKeyIsInheritedWholeUpToTheLimit() {
+        pipeline("stages: [{name: a, outputs: [{name: o, stream: out}]}]");
+        work("a", _ -> output("v"));
+        String longest = "k".repeat(256 << 10);
+
+        assertThat(state(publish(longest, "v"))).isEqualTo("DONE");
+        assertThat(state(publish(longest + "k", "v"))).isEqualTo("PARKED");
+
+        assertThat(keys("out")).containsExactly(longest);
+    }
+
+    @Test
+    void thePartitionKeyOfAStructuredEventIsItsOwnKey() {
+        pipeline("stages: [{name: a, outputs: [{name: o, stream: out}]}]");
+        Event event = structured("\"type\":\"t\",\"partitionkey\":\"own\"");
+        work("a", _ -> StageOutcome.done().output("o", event));
+
+        publish("k", "v");
+
+        assertThat(hadron.outputs("out"))
+                .map(each -> each.unwrapped().keyText())
+                .containsExactly("own");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anInstanceDoesNotSwallowItsOwnSuccessor(boolean wrapped) {
+        pipeline(
+                "triggers: [go], unique: key, stages: [{name: a, outputs: [{name: o, stream: in, optional: true}]}, {name: b, after: [a]}]");
+        Event next = wrapped ? structured("\"type\":\"go\"") : Event.ofType("go", "{}");
+        work(
+                "a",
+                task ->
+                        task.root().keyText() == null
+                                ? StageOutcome.done()
+                                : StageOutcome.done().output("o", next));
+
+        hadron.publish("in", Event.ofType("go", "{}").key("k"));
+
+        assertThat(admin.describe("p").instances().started()).isEqualTo(2);
     }
 
     @Test

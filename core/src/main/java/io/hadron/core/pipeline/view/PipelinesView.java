@@ -10,6 +10,7 @@ import io.hadron.core.pipeline.model.PipelineRules;
 import io.hadron.core.pipeline.state.InstanceRows;
 import io.hadron.core.pipeline.state.OutputLane;
 import io.hadron.core.pipeline.state.PartitionPipeline;
+import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.PipelineState;
 import io.hadron.core.pipeline.state.StageQueue;
@@ -31,9 +32,14 @@ public final class PipelinesView {
     private final WorkerTable workerTable;
 
     /** A task that is live, with its stage as its revision declares it. */
-    public record Held(Ref ref, StageSpec spec, long keyHash, boolean workflow) {
+    public record Held(Ref ref, StageSpec spec, PayloadRef event, long keyHash, boolean workflow) {
         public Held(Ref ref, StageRun run) {
-            this(ref, run.spec(), run.instance.keyHash, run.instance.flow() != null);
+            this(
+                    ref,
+                    run.spec(),
+                    run.instance.root(),
+                    run.instance.keyHash,
+                    run.instance.flow() != null);
         }
     }
 
@@ -69,6 +75,11 @@ public final class PipelinesView {
     /** Tells whether the rules of feature level 19 apply. */
     public boolean sparesHealthyWork() {
         return state.rules().sparesHealthyWork();
+    }
+
+    /** Tells whether the rules of feature level 20 apply. */
+    public boolean hasSafeDefaults() {
+        return state.rules().hasSafeDefaults();
     }
 
     /** Tells whether a revision after that of a task declares an output for its stage. */
