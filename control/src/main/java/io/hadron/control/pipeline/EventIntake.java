@@ -12,6 +12,7 @@ import io.hadron.proto.batch.UnwrappedRecord;
 import io.hadron.proto.batch.WorkIds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,10 +91,7 @@ final class EventIntake {
                 record);
     }
 
-    /**
-     * Adds the hashes by which the pipeline knows a repeat. An operator's redrive of one of its own
-     * letters is no repeat of the letter's event.
-     */
+    /** Adds the hashes by which the pipeline knows a repeat. */
     private static Events.Found withId(Events.Found copy, RecordView record, String pipeline) {
         // A pipeline without triggers gets a structured CloudEvent as it is stored.
         RecordView named = record instanceof UnwrappedRecord ? record : UnwrappedRecord.of(record);
@@ -103,13 +101,25 @@ final class EventIntake {
         }
         InputEvent hashes = copy.event().id() != 0 ? copy.event() : Events.keyOf(record);
         long id = hashes.id() != 0 ? hashes.id() : Events.id(named);
-        String letter = Events.text(record, ReservedHeaders.REDRIVEN_FROM);
-        if (letter != null
-                && String.valueOf(Events.text(record, ReservedHeaders.INSTANCE))
-                        .startsWith(pipeline + "/")) {
+        String letter = letterOf(record, pipeline);
+        if (letter != null) {
             id ^= Events.hash(letter.getBytes(StandardCharsets.UTF_8));
         }
         return new Events.Found(copy.event().withId(id, hashes.keyCheck()), copy.bytes());
+    }
+
+    /**
+     * Names the dead letter that a record is, or that an operator has sent back to its own
+     * pipeline; otherwise null. Such a record has the id of its event, but does not repeat it.
+     */
+    private static @Nullable String letterOf(RecordView record, String pipeline) {
+        if (record.header("hadron-dl-offset") != null) {
+            UUID failure = WorkIds.read(record);
+            return failure == null ? null : failure.toString();
+        }
+        String letter = Events.text(record, ReservedHeaders.REDRIVEN_FROM);
+        String maker = letter == null ? null : Events.text(record, ReservedHeaders.INSTANCE);
+        return maker != null && maker.startsWith(pipeline + "/") ? letter : null;
     }
 
     Events.Found identified(Events.Found event, RecordView record) {

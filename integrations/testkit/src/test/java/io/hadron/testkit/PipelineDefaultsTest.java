@@ -3,6 +3,7 @@ package io.hadron.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Event;
+import io.hadron.client.Message;
 import io.hadron.client.Outcome;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.admin.InstanceFilter;
@@ -82,6 +83,23 @@ class PipelineDefaultsTest extends LocalTest {
         assertThat(List.of(starts("in", ORDER), starts("in", redriven), starts("in", redriven)))
                 .containsExactly(true, true, false);
         assertThat(started("other")).isOne();
+    }
+
+    @Test
+    void theLettersOfTwoFailuresOfOneEventAreNoRepeats() {
+        pipelineOn("p", "letters");
+        for (String group : List.of("billing", "mailing")) {
+            hadron.applyYaml(
+                    "{kind: Group, metadata: {name: %s}, spec: {stream: in, deadLetter: letters}}"
+                            .formatted(group));
+            hadron.subscription("in").group(group).handle(_ -> Outcome.reject("no"));
+        }
+
+        hadron.publish("in", ORDER);
+        hadron.advance(Duration.ofSeconds(1));
+
+        assertThat(hadron.outputs("letters")).map(Message::id).containsExactly("1", "1");
+        assertThat(started("p")).isEqualTo(2);
     }
 
     @Test

@@ -64,9 +64,9 @@ public final class PipelineView {
             long postponed) {}
 
     /**
-     * The numbers that only workflows have.
+     * The numbers of workflows, and of repeated triggers.
      *
-     * @param duplicates events that started no instance, because their key had an open one
+     * @param duplicates triggers that started nothing: repeats, and those of an open unique key
      * @param unclaimed events of an awaited type that no instance took
      */
     public record FlowCounts(int waiting, long compensated, long duplicates, long unclaimed) {}
