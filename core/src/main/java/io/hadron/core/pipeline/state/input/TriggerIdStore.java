@@ -118,7 +118,8 @@ final class TriggerIdStore {
         index.remove(segment);
         if (resident.remove(segment)) {
             residentIds -= segment.size;
-            filter = null;
+            // The bits of forgotten ids only cost a search, until the filter is full.
+            filter = residentIds < LEAST_FILTERED ? null : filter;
         }
         if (!segment.isResident() && segment.readers > 0) {
             retired.add(segment);
