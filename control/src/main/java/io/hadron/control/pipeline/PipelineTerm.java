@@ -71,9 +71,7 @@ public final class PipelineTerm {
 
     /** Returns the pipelines of the schema that read the partition. */
     public static List<PipelineInfo> defined(ReadablePartition partition) {
-        return partition.metadata().pipelines().stream()
-                .filter(pipeline -> pipeline.streamId().equals(partition.place().stream()))
-                .toList();
+        return partition.metadata().pipelinesOf(partition.place().stream());
     }
 
     /**

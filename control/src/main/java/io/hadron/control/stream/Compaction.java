@@ -249,8 +249,7 @@ public final class Compaction implements LogCleaning.Listener {
      */
     private long unreadFrom() {
         PartitionListener readers = partition.watchers().listener();
-        return partition.metadata().pipelines().stream()
-                .filter(pipeline -> pipeline.streamId().equals(partition.place().stream()))
+        return partition.metadata().pipelinesOf(partition.place().stream()).stream()
                 .filter(pipeline ->
                         !pipeline.spec().triggers().isEmpty() || pipeline.spec().findsByKey())
                 .mapToLong(pipeline -> readers == null ? 0 : readers.unreadFrom(pipeline.id()))

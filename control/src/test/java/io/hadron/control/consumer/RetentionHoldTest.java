@@ -18,6 +18,7 @@ import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.storage.memory.MemoryDisk;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -188,6 +189,24 @@ class RetentionHoldTest extends OnePartition {
             checkUntil(bench, () -> !reports(bench).isEmpty());
             assertThat(reports(bench)).containsExactly(new Report(billing(schema), 0, kept));
         }
+    }
+
+    @Test
+    void aPipelineHoldsOnlyItsOwnInput() {
+        MetadataView schema =
+                Schemas.of(
+                        document("Stream", "orders", "retention: {time: 1h}"),
+                        document("Stream", "idle", "retention: {time: 1h}"),
+                        document("Stream", "returns", "retention: {time: 1h}"),
+                        document("Pipeline", "bill", "input: orders, stages: [{name: s}]"),
+                        document("Pipeline", "refund", "input: returns, stages: [{name: s}]"),
+                        document("Pipeline", "ship", "input: orders, stages: [{name: s}]"));
+        List<String> holds = new ArrayList<>();
+        for (var stream : schema.streams()) {
+            RecordHolders.of(schema, stream.id(), stream.spec().retention())
+                    .forEach(holder -> holds.add(holder.ref().name() + " " + stream.ref().name()));
+        }
+        assertThat(holds).containsExactlyInAnyOrder("bill orders", "ship orders", "refund returns");
     }
 
     @Test

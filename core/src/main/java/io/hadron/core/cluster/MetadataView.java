@@ -108,6 +108,9 @@ public interface MetadataView {
     /** All pipelines, by id. */
     Collection<PipelineInfo> pipelines();
 
+    /** The pipelines whose input is a stream, by id. */
+    List<PipelineInfo> pipelinesOf(ObjectId stream);
+
     /** All connectors, jobs, accounts and plugins, by kind and name. */
     Collection<WorkInfo> work();
 

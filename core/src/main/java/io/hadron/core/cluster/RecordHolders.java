@@ -40,7 +40,7 @@ public final class RecordHolders {
         }
         return Stream.<SchemaObject>concat(
                         view.groupsOf(stream).stream().filter(group -> mayHold(view, group)),
-                        view.pipelines().stream().filter(each -> each.streamId().equals(stream)))
+                        view.pipelinesOf(stream).stream())
                 .toList();
     }
 

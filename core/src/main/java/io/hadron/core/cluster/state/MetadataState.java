@@ -277,7 +277,7 @@ public final class MetadataState implements MetadataView {
     public List<GroupInfo> groupsOf(ObjectId stream) {
         List<GroupInfo> found = new ArrayList<>();
         for (GroupInfo group :
-                tables.streamGroups.valuesFrom(new Tables.StreamGroupKey(stream, 0))) {
+                tables.streamGroups.valuesFrom(new Tables.StreamReaderKey(stream, 0))) {
             if (!group.streamId().equals(stream)) {
                 break;
             }
@@ -299,6 +299,19 @@ public final class MetadataState implements MetadataView {
     @Override
     public Collection<PipelineInfo> pipelines() {
         return tables.pipelines.values();
+    }
+
+    @Override
+    public List<PipelineInfo> pipelinesOf(ObjectId stream) {
+        List<PipelineInfo> found = new ArrayList<>();
+        for (PipelineInfo pipeline :
+                tables.streamPipelines.valuesFrom(new Tables.StreamReaderKey(stream, 0))) {
+            if (!pipeline.streamId().equals(stream)) {
+                break;
+            }
+            found.add(pipeline);
+        }
+        return found;
     }
 
     @Override

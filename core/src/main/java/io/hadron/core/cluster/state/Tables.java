@@ -59,7 +59,8 @@ final class Tables {
     SortedTree<QualifiedName, StreamInfo> streamNames = SortedTree.empty();
     SortedTree<QualifiedName, GroupInfo> groupNames = SortedTree.empty();
     SortedTree<QualifiedName, PipelineInfo> pipelineNames = SortedTree.empty();
-    SortedTree<StreamGroupKey, GroupInfo> streamGroups = SortedTree.empty();
+    SortedTree<StreamReaderKey, GroupInfo> streamGroups = SortedTree.empty();
+    SortedTree<StreamReaderKey, PipelineInfo> streamPipelines = SortedTree.empty();
     SortedTree<String, CompletedRequest> requestIds = SortedTree.empty();
     int requestChanges;
 
@@ -96,6 +97,7 @@ final class Tables {
         schedules = from.schedules;
         pipelineNames = from.pipelineNames;
         streamGroups = from.streamGroups;
+        streamPipelines = from.streamPipelines;
         requestIds = from.requestIds;
         requestChanges = from.requestChanges;
     }
@@ -223,11 +225,12 @@ final class Tables {
             case GroupInfo group -> {
                 groups = groups.upsert(group.id(), group);
                 groupNames = groupNames.upsert(group.name(), group);
-                streamGroups = streamGroups.upsert(StreamGroupKey.of(group), group);
+                streamGroups = streamGroups.upsert(StreamReaderKey.of(group), group);
             }
             case PipelineInfo pipeline -> {
                 pipelines = pipelines.upsert(pipeline.id(), pipeline);
                 pipelineNames = pipelineNames.upsert(pipeline.name(), pipeline);
+                streamPipelines = streamPipelines.upsert(StreamReaderKey.of(pipeline), pipeline);
             }
             case WorkInfo info -> work = work.upsert(info.ref(), info);
             case RoleInfo role -> access.put(role);
@@ -247,11 +250,12 @@ final class Tables {
             case GroupInfo group -> {
                 groups = groups.remove(group.id());
                 groupNames = groupNames.remove(group.name());
-                streamGroups = streamGroups.remove(StreamGroupKey.of(group));
+                streamGroups = streamGroups.remove(StreamReaderKey.of(group));
             }
             case PipelineInfo pipeline -> {
                 pipelines = pipelines.remove(pipeline.id());
                 pipelineNames = pipelineNames.remove(pipeline.name());
+                streamPipelines = streamPipelines.remove(StreamReaderKey.of(pipeline));
             }
             case WorkInfo info -> work = work.remove(info.ref());
             case RoleInfo role -> access.remove(role);
@@ -261,18 +265,22 @@ final class Tables {
         }
     }
 
-    /** The key of the index that finds the consumer groups of a stream. */
-    record StreamGroupKey(ObjectId stream, long group) implements Comparable<StreamGroupKey> {
-        private static final Comparator<StreamGroupKey> ORDER =
-                Comparator.comparing(StreamGroupKey::stream)
-                        .thenComparingLong(StreamGroupKey::group);
+    /** The key of the indexes that find the consumer groups and the pipelines of a stream. */
+    record StreamReaderKey(ObjectId stream, long reader) implements Comparable<StreamReaderKey> {
+        private static final Comparator<StreamReaderKey> ORDER =
+                Comparator.comparing(StreamReaderKey::stream)
+                        .thenComparingLong(StreamReaderKey::reader);
 
-        static StreamGroupKey of(GroupInfo group) {
-            return new StreamGroupKey(group.streamId(), group.id().value());
+        static StreamReaderKey of(GroupInfo group) {
+            return new StreamReaderKey(group.streamId(), group.id().value());
+        }
+
+        static StreamReaderKey of(PipelineInfo pipeline) {
+            return new StreamReaderKey(pipeline.streamId(), pipeline.id().value());
         }
 
         @Override
-        public int compareTo(StreamGroupKey other) {
+        public int compareTo(StreamReaderKey other) {
             return ORDER.compare(this, other);
         }
     }

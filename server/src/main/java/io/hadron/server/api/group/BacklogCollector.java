@@ -94,8 +94,7 @@ public record BacklogCollector(
             return consumers.backlog();
         }
         ObjectId stream = consumers.partition().place().stream();
-        return view.pipelines().stream()
-                .filter(pipeline -> pipeline.streamId().equals(stream))
+        return view.pipelinesOf(stream).stream()
                 .map(pipeline ->
                         ObjectBacklog.newBuilder()
                                 .setObject(pipeline.id().value())
