@@ -24,6 +24,7 @@ final class FieldRow<S, F extends FieldPath> {
     private boolean lastInPlans;
     private boolean required;
     private @Nullable Object fallback;
+    private boolean defaultVaries;
     private String doc = "";
     private int level = FeatureLevel.FIRST;
     private @Nullable String subject;
@@ -85,6 +86,12 @@ final class FieldRow<S, F extends FieldPath> {
         return this;
     }
 
+    /** Names no default to editors, which would write it down and so make it a choice. */
+    FieldRow<S, F> defaultVaries() {
+        defaultVaries = true;
+        return this;
+    }
+
     /** Sets the description that editors show. */
     F doc(String text) {
         doc = text;
@@ -96,7 +103,8 @@ final class FieldRow<S, F extends FieldPath> {
     }
 
     ValueShape.Property property() {
-        return new ValueShape.Property(field.name(), content.shape(), required, fallback, doc);
+        return new ValueShape.Property(
+                field.name(), content.shape(), required, defaultVaries ? null : fallback, doc);
     }
 
     void write(S spec, String namespace, Map<String, Object> fields) {

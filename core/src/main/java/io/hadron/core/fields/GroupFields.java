@@ -50,6 +50,7 @@ public final class GroupFields {
 
     public static final Field<Ordering> ORDERING =
             SPEC.defaulted("ordering", ORDERINGS, GroupSpec::ordering, Ordering.NONE)
+                    .defaultVaries()
                     .onlyIf(spec -> spec.ordering() == Ordering.KEY || spec.choices().unordered())
                     .since(FeatureLevel.IDS_KEYS_DELAYS, "ordering: key")
                     .doc(
@@ -75,6 +76,7 @@ public final class GroupFields {
                             number(1, DeliveryPolicy.MAX_DELIVERIES),
                             spec -> spec.delivery().maxDeliveries(),
                             USUAL.maxDeliveries())
+                    .defaultVaries()
                     .onlyIf(GroupSpec::limitsDeliveries)
                     .doc(
                             "Attempts before a message is given up. By default 10 with a deadLetter stream, and otherwise no limit.");

@@ -70,6 +70,7 @@ public final class PipelineFields {
                     .doc("The most running instances of each partition.");
     public static final Field<Ordering> ORDERING =
             SPEC.defaulted("ordering", GroupFields.ORDERINGS, PipelineSpec::ordering, Ordering.NONE)
+                    .defaultVaries()
                     .onlyIf(spec -> spec.ordering() == Ordering.KEY || spec.choices().unordered())
                     .doc(
                             "Whether the instances of a key run one after another. By default key on a compacted input.");

@@ -65,6 +65,14 @@ class DocumentSchemaTest {
     }
 
     @Test
+    void aDefaultThatDependsOnOtherFieldsIsNotOfferedToEditors() {
+        for (String field : List.of("ordering", "maxDeliveries", "onUnknown")) {
+            List<JsonNode> found = TREE.findValues(field);
+            assertThat(found).as(field).isNotEmpty().noneMatch(node -> node.has("default"));
+        }
+    }
+
+    @Test
     void itFollowsDraft7() {
         Schema draft = VALIDATOR.getSchema(SchemaLocation.of(DialectId.DRAFT_7));
         assertThat(mistakes(draft, TREE)).isEmpty();
