@@ -54,7 +54,7 @@ public final class GroupText {
                 + lag(group.figures())
                 + (waitsForMember(group) ? "; no consumer is connected" : "")
                 + "\n  dead letters: "
-                + (deadLetter.isEmpty() ? "none so far" : "to " + deadLetter)
+                + (deadLetter.isEmpty() ? "none stored" : "to " + deadLetter)
                 + stuck(rows)
                 + transactions(group)
                 + heldBack(group)
