@@ -1,6 +1,7 @@
 // A message that is being written. A part keeps its exact bytes until the user edits that part.
 
 import { toBytes } from '../../kit/bytes.js';
+import { newId } from '../../kit/event-id.js';
 import { headerFields, listHeaders } from '../../kit/header-list.js';
 import { operand } from '../../kit/shell.js';
 import { recordsRoute } from './message.js';
@@ -13,7 +14,11 @@ import { recordsRoute } from './message.js';
 
 const LONGEST_INLINE = 1000;
 
+/** With these headers, a copy would count as the same work, or reach only the group of a redrive. */
+const NOT_COPIED = /^hadron-(work|original-id|redrives|redriven-.+)$/;
+
 /**
+ * Returns an empty draft, or a copy that is a new event: pipelines would drop one with the same id.
  * @param {import('./message.js').Contents} [message]
  * @returns {Draft}
  */
@@ -22,8 +27,9 @@ export function draftOf(message) {
   return {
     key: { value: message.key, encoding: message.keyEncoding },
     value: { value: message.value, encoding: message.valueEncoding },
-    // With the address of a redrive, the copy would reach only one group.
-    headers: listHeaders(message).filter(({ name }) => name !== 'hadron-redriven-for'),
+    headers: listHeaders(message)
+      .filter(({ name }) => !NOT_COPIED.test(name))
+      .map((header) => header.name === 'ce_id' ? { name: header.name, value: newId() } : header),
   };
 }
 

@@ -5,7 +5,7 @@ import { need } from '../../kit/rights.js';
 import { Notice } from '../../kit/state.js';
 import { DraftFields } from './draft-fields.js';
 import { draftOf, draftProblem, publication } from './draft.js';
-import { placeOf } from './message.js';
+import { lastHeader, placeOf } from './message.js';
 
 /** @import { ReceiptRow } from 'hadron-api' */
 
@@ -24,11 +24,21 @@ export function PublishDialog({ stream, outTable, compacted, original, onClose }
       title=${original ? `Publish ${placeOf(original)} again` : `Publish to ${stream}`} onClose=${onClose}>
       ${original && html`
         <p class="muted">
-          All groups and pipelines of ${stream} get a new message. Fields that you do not edit keep their bytes.
+          All groups and pipelines of ${stream} get a new message, with its own id.
+          Other fields that you do not edit keep their bytes.
         </p>`}
+      ${original && isStructured(original) && html`
+        <${Notice}>
+          The id of this CloudEvent is in its value. Change it, or pipelines may drop the copy as a duplicate.
+        <//>`}
       ${outTable && html`<${Notice}>This stream stores each id once. The id is the header <code>ce_id</code>.<//>`}
       <${DraftFields} draft=${draft} onChange=${setDraft} compacted=${compacted} />
     <//>`;
+}
+
+/** @param {import('./message.js').Message} message */
+function isStructured(message) {
+  return !lastHeader(message, 'ce_type') && /^application\/cloudevents/i.test(lastHeader(message, 'content-type'));
 }
 
 /** @param {ReceiptRow[]} receipts */

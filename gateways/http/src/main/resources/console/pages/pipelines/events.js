@@ -3,6 +3,7 @@ import { useId, useState } from 'preact/hooks';
 import { Action } from '../../kit/action.js';
 import { toBytes } from '../../kit/bytes.js';
 import { Field, onValue } from '../../kit/controls.js';
+import { newId } from '../../kit/event-id.js';
 import { html } from '../../kit/html.js';
 import { covers, need } from '../../kit/rights.js';
 import { setParams } from '../../kit/router.js';
@@ -17,9 +18,6 @@ import { titleOf } from './orders.js';
 
 /** The node cuts a key at 256 bytes, and a character has up to four. */
 const UNCUT_KEY_BYTES = 252;
-
-/** `crypto.randomUUID` exists only with TLS. */
-const newId = () => Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(16)).join('-');
 
 /** @param {string} type */
 const isPattern = (type) => /(^|\.)[*>](\.|$)/.test(type);

@@ -79,6 +79,15 @@ class MessageDrawerTest extends OrdersTest {
     }
 
     @Test
+    void publishAgainGivesTheCopyItsOwnId() {
+        String place = publish(Event.record("k", "v").header("ce_id", "order-1"));
+        open("/streams/" + orders + "?message=" + place);
+        assertThat(sideDrawer()).containsText("Message " + place);
+        press("Publish again");
+        assertThat(publishedCopy().id()).isNotBlank().isNotEqualTo("order-1");
+    }
+
+    @Test
     void markupAndHiddenCharactersStayText() {
         String place = publish(Event.record(ODD_TEXT, ODD_TEXT).header(ODD_TEXT, ODD_TEXT));
         open("/streams/" + orders + "?message=" + place);
