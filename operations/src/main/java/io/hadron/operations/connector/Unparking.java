@@ -70,6 +70,7 @@ final class Unparking {
             ClientTools.endBatchesAfter(
                     member, letter -> letter.header(ReservedHeaders.LETTER_COMPRESSED) != null);
             if (group.lag() > 0) {
+                refuseStaleValues();
                 drain(member, end);
                 call.admin().trim(parked, 0, end);
             }
@@ -77,6 +78,25 @@ final class Unparking {
             throw HadronException.of(e.fault().during("unparking, after " + done()), e);
         }
         return new Unparked(retried, discarded);
+    }
+
+    /** A parked record no longer holds its key, so a newer value may have passed it. */
+    private void refuseStaleValues() {
+        if (purpose != Purpose.RETRY || !connector.owns(Owned.INPUT)) {
+            return;
+        }
+        String input = connector.namespace() + "/" + connector.spec().input();
+        if (call.admin().metadata(List.of(input)).getFirst().compacted()) {
+            String name = connector.namespace() + "/" + connector.name();
+            throw new OperationFailure(
+                    FailureKind.CONFLICT,
+                    input + " is compacted, and a parked record could overwrite a newer value",
+                    "run hadron connector discard "
+                            + name
+                            + " --yes; then publish the current values of those keys again, or resend all with hadron connector reset "
+                            + name
+                            + " --to first --yes");
+        }
     }
 
     private int window() {
