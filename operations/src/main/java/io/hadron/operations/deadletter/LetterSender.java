@@ -8,7 +8,6 @@ import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.Receipt;
 import io.hadron.client.admin.StreamMetadata;
-import io.hadron.core.model.FeatureLevel;
 import io.hadron.operations.Call;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.Compression;
@@ -157,15 +156,13 @@ final class LetterSender implements AutoCloseable {
             String reader =
                     audience.readerIn(stream, found.stream().anyMatch(StreamMetadata::compacted));
             pipelines.warn(whole, reader != null);
-            // A pipeline lets a repeated trigger pass only if it is the record's addressee.
-            boolean repeats = reader == null && audience.level() >= FeatureLevel.SAFE_DEFAULTS;
             Publisher publisher = publishers.computeIfAbsent(stream, call.client()::publisher);
             CompletableFuture<Receipt> receipt =
                     publishFitting(
                             publisher,
                             letter,
                             addressed(
-                                    pipelines.withFreshId(event(letter, whole), letter, whole, repeats),
+                                    pipelines.withFreshId(event(letter, whole), letter, whole),
                                     whole,
                                     stream,
                                     reader));

@@ -24,7 +24,6 @@ final class RepeatedTriggers {
     private final Call call;
     private final LetterOwner owner;
     private final Map<String, SpecView> untold = new TreeMap<>();
-    private final boolean ownerReads;
     private final boolean ownerKnowsIds;
     private int level;
 
@@ -41,7 +40,6 @@ final class RepeatedTriggers {
             }
         }
         SpecView own = owner.pipeline() ? untold.get(owner.fullName()) : null;
-        this.ownerReads = own != null;
         this.ownerKnowsIds = own != null && isUnique(own);
     }
 
@@ -81,13 +79,9 @@ final class RepeatedTriggers {
                 : ", unless it takes them for duplicates";
     }
 
-    /**
-     * A pipeline with {@code unique} would drop its own letter as a repeated trigger.
-     *
-     * @param repeats whether every pipeline would
-     */
-    Event withFreshId(Event event, Message letter, Message whole, boolean repeats) {
-        return (ownerKnowsIds || (ownerReads && repeats)) && whole.id() != null
+    /** A pipeline with {@code unique} would drop its own letter as a repeated trigger. */
+    Event withFreshId(Event event, Message letter, Message whole) {
+        return ownerKnowsIds && whole.id() != null
                 ? event.withoutHeader(ReservedHeaders.ID)
                         .header(ReservedHeaders.ID, whole.id() + "+" + LetterSender.nameOf(letter))
                 : event;
