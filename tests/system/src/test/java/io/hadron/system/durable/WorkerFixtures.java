@@ -123,9 +123,18 @@ final class WorkerFixtures {
             service.values.clear();
             service.mended = true;
             user.run("connector resume $");
-            user.run("connector retry $");
-            service.deliver(user, "new");
-            until(() -> service.values.contains("bad"));
+            if (user.scene.hazard == Hazard.COMPACTION) {
+                // The key of the parked record is deleted, and a retry would bring it back.
+                assertThat(Scene.attempt(user.scene.node, user.own("connector retry $"), "").err())
+                        .contains("is compacted");
+                service.deliver(user, "new");
+                assertThat(service.values).doesNotContain("bad");
+                assertThat(user.get("/connectors/default/$/parked").size()).isOne();
+            } else {
+                user.run("connector retry $");
+                service.deliver(user, "new");
+                until(() -> service.values.contains("bad"));
+            }
             assertThat(service.values).noneMatch(value -> value.startsWith("old"));
             return Fate.KEPT;
         };
