@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.imageio.ImageIO;
 
-/** {@code Documents URL upload FILE...} uploads Markdown files; {@code Documents URL work} handles all stages. */
+/**
+ * {@code Documents URL upload FILE...} uploads Markdown files; {@code Documents URL work} handles
+ * all stages.
+ */
 public final class Documents {
     private static final int WIDTH = 120;
     private static final int HEIGHT = 160;
@@ -38,7 +41,11 @@ public final class Documents {
     }
 
     private static StageOutcome text(StageTask task) {
-        String plain = task.root().valueText().replaceAll("\\]\\([^)]*\\)", "").replaceAll("[\\[\\]#*`|]", "");
+        String plain =
+                task.root()
+                        .valueText()
+                        .replaceAll("\\]\\([^)]*\\)", "")
+                        .replaceAll("[\\[\\]#*`|]", "");
         return StageOutcome.done().output("plain", Event.record(null, plain));
     }
 
@@ -60,7 +67,13 @@ public final class Documents {
     private static StageOutcome index(StageTask task) {
         int words = task.input("text.plain").valueText().split("\\s+").length;
         int imageBytes = task.input("thumbnail.image").value().length;
-        String entry = task.root().keyText() + ": " + words + " words, thumbnail of " + imageBytes + " bytes";
+        String entry =
+                task.root().keyText()
+                        + ": "
+                        + words
+                        + " words, thumbnail of "
+                        + imageBytes
+                        + " bytes";
         return StageOutcome.done().output("entry", Event.record(null, entry));
     }
 }

@@ -30,7 +30,9 @@ class UpgradeCommandTest {
     void thousandsOfChangedObjectsTakeOneLine() {
         List<String> sinks = IntStream.range(0, 3_000).mapToObj(n -> "Connector/a/s" + n).toList();
         var ordered = new BehaviourChange("it keeps the order", "write ordering: none", sinks);
-        assertThat(UpgradeCommand.text(new UpgradeResult(19, 20, true, List.of(), List.of(ordered))))
+        assertThat(
+                        UpgradeCommand.text(
+                                new UpgradeResult(19, 20, true, List.of(), List.of(ordered))))
                 .contains("it keeps the order", "Connector/a/s0, ", "Connector/a/s9 and 2")
                 .contains("to keep the old behaviour: write ordering: none", "-o json")
                 .contains("apply it again after the upgrade")

@@ -82,8 +82,7 @@ record InstanceOrder(
             return null;
         }
         InstanceView instance = view.instance(request.getOffset());
-        return refusal(
-                instance == null ? step(order, request.getOffset()) : step(order, instance));
+        return refusal(instance == null ? step(order, request.getOffset()) : step(order, instance));
     }
 
     /** Gives an order that is about the idempotency keys of one run. */

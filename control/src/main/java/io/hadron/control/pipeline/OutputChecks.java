@@ -198,7 +198,10 @@ record OutputChecks(PipelineWriter writer, PipelinesView.Held held, TaskReport r
         checkSize(what, output, stream.spec().maxRecordSize().bytes(), stream.name().toString());
         String untimely =
                 OutputTimes.problemOf(
-                        output.bytes(), stream, writer.metadata(), writer.services.clock().wallMs());
+                        output.bytes(),
+                        stream,
+                        writer.metadata(),
+                        writer.services.clock().wallMs());
         if (untimely != null) {
             throw new Refused(ErrorCode.INVALID_TIMESTAMP, what + ": " + untimely);
         }

@@ -52,7 +52,8 @@ class AddressedReadTest {
             bench.until(read::isDone);
             List<StoredBatch> stored = ((ReadResult.Batches) read.join()).batches();
 
-            ReadResult result = bench.ask(() -> AddressedRecords.skip(bench.partition, read.join()));
+            ReadResult result =
+                    bench.ask(() -> AddressedRecords.skip(bench.partition, read.join()));
 
             List<StoredBatch> shown = ((ReadResult.Batches) result).batches();
             assertThat(shown).hasSize(4);

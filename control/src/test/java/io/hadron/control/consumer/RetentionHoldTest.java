@@ -181,8 +181,8 @@ class RetentionHoldTest extends OnePartition {
             checkUntil(bench, () -> !reports(bench).isEmpty());
 
             assertThat(reports(bench)).containsExactly(new Report(billing(schema), 0, kept));
-            bench.until(() ->
-                    bench.store.bounds(PartitionBench.STREAM_GROUP).lowMark() == first + 2);
+            bench.until(
+                    () -> bench.store.bounds(PartitionBench.STREAM_GROUP).lowMark() == first + 2);
         }
         disk.crash(MemoryDisk.Crash.PROCESS, new Random(1));
         try (PartitionBench bench = new PartitionBench(disk, groups, 2, schema)) {

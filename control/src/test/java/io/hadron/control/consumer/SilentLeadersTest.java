@@ -31,7 +31,10 @@ class SilentLeadersTest {
                     "c",
                     "input: calls, returns: [x.paid], stages: [{name: x, outputs: [{name: paid}]}]");
     private static final String SAGA =
-            document("Pipeline", "s", "input: calls, stages: [{name: a}, {name: u, onFailure: [a]}]");
+            document(
+                    "Pipeline",
+                    "s",
+                    "input: calls, stages: [{name: a}, {name: u, onFailure: [a]}]");
     private static final String PLAIN =
             document("Pipeline", "p", "input: in, triggers: [go], stages: [{name: z}]");
 

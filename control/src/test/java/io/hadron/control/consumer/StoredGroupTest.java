@@ -104,8 +104,8 @@ class StoredGroupTest extends OnePartition {
     private static ErrorCode refusalOfPause(PartitionBench bench, ObjectId group) {
         CompletableFuture<Failure> refusal = new CompletableFuture<>();
         Reply<Boolean> reply = Reply.of(_ -> {}, refusal::complete);
-        bench.on(
-                () -> GroupOperations.change(bench.consumers, new ConsumerInput.Pause(group), reply));
+        bench.on(() ->
+                GroupOperations.change(bench.consumers, new ConsumerInput.Pause(group), reply));
         bench.until(refusal::isDone);
         return ErrorCode.of(refusal.join().getCode());
     }

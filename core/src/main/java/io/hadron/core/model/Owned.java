@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The streams and groups that are made and deleted with a connector, job, account or plugin.
  *
  * <p>Their names have the form {@code connector~inbox~17~tasks}. No name of a user has a tilde. The
- * number is the owner's id, so a worker that missed a reset cannot write to the new streams.
- * A group's {@link OwnLetters} are owned too, and are none of these parts.
+ * number is the owner's id, so a worker that missed a reset cannot write to the new streams. A
+ * group's {@link OwnLetters} are owned too, and are none of these parts.
  */
 public enum Owned {
     /** A stream of tasks, and its group. */

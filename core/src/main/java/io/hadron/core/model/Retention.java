@@ -75,7 +75,14 @@ public record Retention(
 
     public Retention withLocal(@Nullable LocalRetention limits) {
         return new Retention(
-                time, size, compact, compactAfter, tombstoneTime, compactWithin, limits, deletesUnfinished);
+                time,
+                size,
+                compact,
+                compactAfter,
+                tombstoneTime,
+                compactWithin,
+                limits,
+                deletesUnfinished);
     }
 
     public Retention withDeletesUnfinished(boolean deletes) {

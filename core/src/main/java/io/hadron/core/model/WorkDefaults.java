@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The defaults that a connector gets from feature level 15 on. They are written into its document,
- * so a connector that is stored without them stays as it is. From {@link FeatureLevel#SAFE_DEFAULTS}
- * on, every sink has its {@code ordering} before it comes here.
+ * so a connector that is stored without them stays as it is. From {@link
+ * FeatureLevel#SAFE_DEFAULTS} on, every sink has its {@code ordering} before it comes here.
  */
 public final class WorkDefaults {
 

@@ -111,8 +111,7 @@ class UnknownByDefaultTest {
     /** The upgrade makes {@code undo} wait for {@code b}, where it was skipped before. */
     @Test
     void aRowFromBeforeTheUpgradeLeavesNoCountBehind() {
-        RowRig rig =
-                RowRig.begun("some out=x?", "a", "b", "undo on=a,b needs=some.x", "mail on=a");
+        RowRig rig = RowRig.begun("some out=x?", "a", "b", "undo on=a,b needs=some.x", "mail on=a");
         rig.trigger(1);
         rig.run("some", -1);
         rig.lose("b", 3);

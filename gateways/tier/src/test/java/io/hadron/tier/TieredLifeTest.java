@@ -50,7 +50,9 @@ class TieredLifeTest {
             cluster.restart(1);
 
             until(() -> !ClientTools.of(cluster.admin()).causes().holds("").isEmpty());
-            assertThat(cluster.admin().dormantPartitions(new ObjectRef("Stream", "default", "held")))
+            assertThat(
+                            cluster.admin()
+                                    .dormantPartitions(new ObjectRef("Stream", "default", "held")))
                     .hasSize(1);
             try (var consumer = cluster.client().subscription("held").group("away").open()) {
                 Objects.requireNonNull(consumer.poll(PATIENCE)).ackAndWait();

@@ -19,7 +19,8 @@ class CancelTest extends LocalTest {
     private static final String ORDER =
             """
             stages: [{name: charge, outputs: [{name: o}]}, {name: ship, after: [charge]},
-              {name: refund, onFailure: [ship], dependencies: [charge.o], undoes: [charge]}]""";
+              {name: refund, onFailure: [ship], dependencies: [charge.o], undoes: [charge]}]\
+            """;
 
     private final List<String> calls = new CopyOnWriteArrayList<>();
 
@@ -63,7 +64,8 @@ class CancelTest extends LocalTest {
                 """
                 stages: [{name: charge, outputs: [{name: o}]}, {name: check, after: [charge]},
                   {name: ship, after: [check]},
-                  {name: refund, onFailure: [ship], dependencies: [charge.o]}]""");
+                  {name: refund, onFailure: [ship], dependencies: [charge.o]}]\
+                """);
         chargeAndRefund("p");
         work("check", _ -> StageOutcome.reject("no"));
         String id = order();

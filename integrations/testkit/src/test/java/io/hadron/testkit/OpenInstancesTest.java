@@ -91,7 +91,8 @@ class OpenInstancesTest extends LocalTest {
         String trigger = PLAIN.replace("[go]", "[go, ok]");
         String small =
                 "{kind: Stream, metadata: {name: out}, spec: {partitions: 3, maxRecordSize: 1KiB}}";
-        String compacted = "{kind: Stream, metadata: {name: in}, spec: {retention: {compact: true}}}";
+        String compacted =
+                "{kind: Stream, metadata: {name: in}, spec: {retention: {compact: true}}}";
 
         assertInUse("o as one record", list);
         assertInUse("o, which would become optional", optional);

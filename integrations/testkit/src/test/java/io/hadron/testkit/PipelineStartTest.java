@@ -89,7 +89,8 @@ class PipelineStartTest extends LocalTest {
 
     @Test
     void aMirrorWillHaveRecords() {
-        String mirror = "{kind: Stream, metadata: {name: copy}, spec: {mirror: {restore: t}}}\n---\n";
+        String mirror =
+                "{kind: Stream, metadata: {name: copy}, spec: {mirror: {restore: t}}}\n---\n";
 
         assertThat(problems(mirror + DOCUMENT.formatted("p", "copy")))
                 .singleElement()

@@ -170,7 +170,11 @@ class VirtualCallKeysTest extends LocalTest {
 
     @Test
     void aRedriveParksACallThatHasNoSafeKeys() {
-        apply("c", "stages: [" + SHOP + "{name: undo, onFailure: [charge], uses: [charge.o], undoes: [charge]}]");
+        apply(
+                "c",
+                "stages: ["
+                        + SHOP
+                        + "{name: undo, onFailure: [charge], uses: [charge.o], undoes: [charge]}]");
         answer("c", "book", StageOutcome.done());
         answer("c", "charge", StageOutcome.retryLater("no answer"));
         answer("c", "undo", StageOutcome.done());

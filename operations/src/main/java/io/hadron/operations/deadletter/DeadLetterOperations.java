@@ -53,8 +53,8 @@ public final class DeadLetterOperations {
                 if (e.code() != ErrorCode.FORBIDDEN) {
                     throw e;
                 }
-                sharing.forEach(
-                        owner -> call.say("left out " + owner.fullName() + ": " + e.fault().message()));
+                sharing.forEach(owner ->
+                        call.say("left out " + owner.fullName() + ": " + e.fault().message()));
             }
         }
         return owners.stream().flatMap(owner -> Stream.ofNullable(rows.get(owner))).toList();

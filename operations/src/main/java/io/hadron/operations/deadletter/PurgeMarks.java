@@ -60,7 +60,9 @@ record PurgeMarks(Map<Integer, Long> heads) {
         return letter.offset() < heads.getOrDefault(letter.partition(), 0L);
     }
 
-    /** Raises the marks of some partitions. Those on an earlier stream of the owner are replaced. */
+    /**
+     * Raises the marks of some partitions. Those on an earlier stream of the owner are replaced.
+     */
     static void raise(Call call, LetterOwner owner, Map<Integer, Long> wanted) {
         String document =
                 "{kind: Group, metadata: {namespace: '%s', name: '%s'}, spec: {stream: '%s'}}"

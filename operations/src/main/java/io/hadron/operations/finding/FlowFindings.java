@@ -91,7 +91,8 @@ final class FlowFindings {
     }
 
     private static void addRejected(List<Finding> found, GroupInfo group, String name) {
-        // The group may have had a dead-letter stream earlier, or its first letter may be under way.
+        // The group may have had a dead-letter stream earlier, or its first letter may be under
+        // way.
         long skipped =
                 group.partitions().stream()
                         .mapToLong(part ->

@@ -48,9 +48,7 @@ final class Compensation {
         }
         return Stages.parked(info).isEmpty()
                 ? "stays open to compensate with " + at + "."
-                : "is parked at "
-                        + at
-                        + ", which compensates: retry it, or cancel with --abandon.";
+                : "is parked at " + at + ", which compensates: retry it, or cancel with --abandon.";
     }
 
     private static String ended(InstanceInfo info) {

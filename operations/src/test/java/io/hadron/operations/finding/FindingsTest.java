@@ -213,7 +213,8 @@ class FindingsTest {
     void rejectedMessagesAreAFindingUntilTheGroupKeepsThem() {
         try (LocalCall call = LocalCall.start()) {
             LocalHadron hadron = call.client();
-            String group = "{kind: Group, metadata: {name: g}, spec: {stream: dead, deadLetter: none}}";
+            String group =
+                    "{kind: Group, metadata: {name: g}, spec: {stream: dead, deadLetter: none}}";
             hadron.applyYaml(group);
             Supplier<List<Finding>> found =
                     () ->

@@ -107,7 +107,8 @@ class ChoicesCodecTest {
         ObjectId input = new ObjectId(4);
         return switch (spec) {
             case GroupSpec group -> new SchemaObject.GroupInfo(meta, NAME, input, group);
-            case PipelineSpec pipeline -> new SchemaObject.PipelineInfo(meta, NAME, input, pipeline);
+            case PipelineSpec pipeline ->
+                    new SchemaObject.PipelineInfo(meta, NAME, input, pipeline);
             case Spec stream -> new SchemaObject.StreamInfo(meta, NAME, (StreamSpec) stream);
         };
     }

@@ -218,7 +218,8 @@ class LeastRightsTest {
         admin.apply(
                 documents(
                         "{kind: Stream, metadata: {name: table}, spec: {retention: {compact: true}}}"));
-        ChangeSet group = documents("{kind: Group, metadata: {name: cache}, spec: {stream: table}}");
+        ChangeSet group =
+                documents("{kind: Group, metadata: {name: cache}, spec: {stream: table}}");
         Admin member = clientWith("groups: [cache], consume: [table]").admin();
 
         member.apply(group);

@@ -60,7 +60,9 @@ record CallRules(
                         .toList();
     }
 
-    /** Returns the results of a child by name, as a caller gets them. The stages must fit together. */
+    /**
+     * Returns the results of a child by name, as a caller gets them. The stages must fit together.
+     */
     static Map<String, StageSpec.Output> results(PipelineSpec child) {
         StageGraph graph = new StageGraph(child);
         Map<String, StageSpec.Output> results = new TreeMap<>();

@@ -260,7 +260,9 @@ final class CompensationWarnings {
                                 handlers(run, failure).findAny().isEmpty()));
     }
 
-    /** Tells whether a stage says for this failure, and not for the guarded ones, that all stands. */
+    /**
+     * Tells whether a stage says for this failure, and not for the guarded ones, that all stands.
+     */
     private boolean isMeant(Rehearsal run, Node failure, BitSet guarded) {
         return handlers(run, failure)
                 .anyMatch(node -> {

@@ -105,7 +105,11 @@ public final class LetterStreams {
         if (!(view.object(owner) instanceof GroupInfo group
                 && Objects.equals(origin(view, group), stream.mirror()))) {
             after.problems()
-                    .add(Problem.of(ProblemCode.STATE_CHANGED, owner + " has changed", "try again"));
+                    .add(
+                            Problem.of(
+                                    ProblemCode.STATE_CHANGED,
+                                    owner + " has changed",
+                                    "try again"));
         }
     }
 

@@ -159,8 +159,7 @@ final class OpenInstanceRules {
             return;
         }
         String field = compacts ? "retention.compact" : "maxRecordSize";
-        Conflict calls =
-                new Conflict(change, field, "may still need it for calls or answers", "");
+        Conflict calls = new Conflict(change, field, "may still need it for calls or answers", "");
         Conflict waits =
                 new Conflict(
                         change,
@@ -279,8 +278,7 @@ final class OpenInstanceRules {
             for (PipelineInfo caller : neighbours(child.name())) {
                 if (!caller.ref().equals(child.ref())
                         && (isRevised(caller) || (stays && calls(caller, child)))) {
-                    refuseIfOpen(
-                            conflict, caller, open -> open.needing(callee, now.name(), stays));
+                    refuseIfOpen(conflict, caller, open -> open.needing(callee, now.name(), stays));
                 }
             }
         }

@@ -97,7 +97,9 @@ public final class RecoveryLosses {
                 || view.groups().stream()
                         .anyMatch(group ->
                                 group.name().namespace().equals(stream.name().namespace())
-                                        && stream.name().name().equals(group.spec().deadLetter()))) {
+                                        && stream.name()
+                                                .name()
+                                                .equals(group.spec().deadLetter()))) {
             losses.add("lost dead letters are not written again");
         }
         if (stream.name().name().isOwned() && !ofGroup) {

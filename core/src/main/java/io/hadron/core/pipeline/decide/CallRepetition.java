@@ -41,10 +41,13 @@ public final class CallRepetition {
             PartitionPipeline pipeline, PipelineInput.OrderGiven order, Documents documents) {
         boolean redrives = order.order() == Order.REDRIVE;
         boolean retries = order.order() == Order.RETRY || order.order() == Order.RETRY_LATEST;
-        PipelineInstance found = redrives || retries ? pipeline.instances.get(order.offset()) : null;
+        PipelineInstance found =
+                redrives || retries ? pipeline.instances.get(order.offset()) : null;
         if (found == null
                 || !found.graph().flow.hasCalls
-                || (redrives ? found.phase() != InstancePhase.DEAD_LETTERED : found.phase().isEnded())) {
+                || (redrives
+                        ? found.phase() != InstancePhase.DEAD_LETTERED
+                        : found.phase().isEnded())) {
             return null;
         }
         for (StageRun task : PackedInstance.readable(found).tasks()) {

@@ -114,10 +114,8 @@ record OrderDecider(
                             .toList();
             if (!parked.isEmpty()
                     && parked.stream()
-                            .allMatch(
-                                    task ->
-                                            !task.hasResult()
-                                                    && task.childRenewals().isUnknown())) {
+                            .allMatch(task ->
+                                    !task.hasResult() && task.childRenewals().isUnknown())) {
                 return CallRepetition.ofRetry(pipeline, parked.getFirst());
             }
         }

@@ -55,7 +55,8 @@ public final class OpenNeeds {
 
     private boolean owes(StagesLeft left) {
         BitSet stages = left.stages();
-        return undone.computeIfAbsent(left.graph().key, _ -> undoneIn(left.graph()))
+        return undone
+                .computeIfAbsent(left.graph().key, _ -> undoneIn(left.graph()))
                 .entrySet()
                 .stream()
                 .filter(each -> stages.get(each.getKey()))

@@ -87,7 +87,10 @@ public record Param<T>(
     /** A time after which data is deleted. It needs its unit. */
     public static Param<Duration> retention(String name, String description) {
         return of(
-                name, description, type("string").put("example", "7d"), DurationText::parseRetention);
+                name,
+                description,
+                type("string").put("example", "7d"),
+                DurationText::parseRetention);
     }
 
     public static Param<Duration> duration(String name, Duration most, String description) {

@@ -79,7 +79,11 @@ class TimesAndSizesTest {
 
     private static List<Message> read(RawTopic topic, int count) {
         try (var reader =
-                NODE.hadron().reader(topic.name()).from(StartAt.first()).withAddressed(true).open()) {
+                NODE.hadron()
+                        .reader(topic.name())
+                        .from(StartAt.first())
+                        .withAddressed(true)
+                        .open()) {
             return IntStream.range(0, count)
                     .mapToObj(_ -> Objects.requireNonNull(reader.poll(PATIENCE)))
                     .toList();

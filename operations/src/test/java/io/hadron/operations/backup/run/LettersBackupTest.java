@@ -43,7 +43,8 @@ class LettersBackupTest extends TwoSites {
         old.applyYaml("{kind: Group, metadata: {name: billing}, spec: {stream: orders}}");
         source.publish("a");
         source.publish("b");
-        try (var _ = old.subscription("orders").group("billing").handle(_ -> Outcome.reject("no"))) {
+        try (var _ =
+                old.subscription("orders").group("billing").handle(_ -> Outcome.reject("no"))) {
             awaitLetters(old, "a", "b");
         }
         assertThat(redrive(source, 1)).isOne();

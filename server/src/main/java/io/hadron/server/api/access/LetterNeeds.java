@@ -34,7 +34,8 @@ final class LetterNeeds {
 
     /**
      * Returns other needs that give a right on the marks of a purge, or null. Whoever sees an owner
-     * must know which of its letters are purged, and whoever may trim its letters may set the marks.
+     * must know which of its letters are purged, and whoever may trim its letters may set the
+     * marks.
      */
     static @Nullable Needs ofPurges(MetadataView view, Right right, Target target) {
         ObjectRef owner =

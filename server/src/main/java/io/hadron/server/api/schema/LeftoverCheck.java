@@ -111,7 +111,10 @@ public record LeftoverCheck(FreshMetadata fresh, Guard guard) {
         return List.of(
                 Problem.of(
                         ProblemCode.NOT_IN_FILES,
-                        "branch " + request.getBranch() + " has objects that the files lack: " + list,
+                        "branch "
+                                + request.getBranch()
+                                + " has objects that the files lack: "
+                                + list,
                         "add their files, delete them with --prune, or let them run on with --keep"));
     }
 }

@@ -40,10 +40,12 @@ public final class PipelineStartCheck {
                 continue;
             }
             PlannedChange change = planned.get(input);
-            StreamInfo kept = change != null && isNew(change) ? null : view.stream(input.qualified());
+            StreamInfo kept =
+                    change != null && isNew(change) ? null : view.stream(input.qualified());
             if ((change != null && change.spec() instanceof StreamSpec next && next.isMirror())
                     || (kept != null && kept.spec().isMirror())) {
-                problems.add(refusal(pipeline, input, "is a mirror, and gets its source's records"));
+                problems.add(
+                        refusal(pipeline, input, "is a mirror, and gets its source's records"));
             } else if (kept != null) {
                 doubtful.put(pipeline, kept);
             }
@@ -54,7 +56,10 @@ public final class PipelineStartCheck {
                 problems.add(refusal(pipeline, input.ref(), "has records"));
             } else if (!records.areKnown(input)) {
                 problems.add(
-                        refusal(pipeline, input.ref(), "may have records (not all partitions answer)"));
+                        refusal(
+                                pipeline,
+                                input.ref(),
+                                "may have records (not all partitions answer)"));
             }
         });
         return problems;

@@ -237,7 +237,9 @@ class PipelinesTest {
 
         String abandoned = order("2");
         work("charge", "true");
-        assertThat(attempt("pipeline", "cancel", "p", abandoned, "--abandon", "--compensate").code())
+        assertThat(
+                        attempt("pipeline", "cancel", "p", abandoned, "--abandon", "--compensate")
+                                .code())
                 .isEqualTo(ExitCode.USAGE);
         run("pipeline", "cancel", "p", abandoned, "--abandon");
         assertThat(show(abandoned).path("state").asText()).isEqualTo("CANCELLED");
