@@ -76,6 +76,16 @@ export interface AuditRow {
   person?: string;
 }
 
+/** A new default, and the stored objects that behave differently by it. */
+export interface BehaviourChange {
+  /** the new behaviour */
+  change: string;
+  /** how an author keeps the old behaviour */
+  keep: string;
+  /** all objects concerned, as `Kind/namespace/name` */
+  objects: string[];
+}
+
 /** A value that is not UTF-8. */
 export interface BinaryHeader {
   base64: string;
@@ -422,12 +432,14 @@ export interface DeadLetterQueue {
   group: string;
   /** the dead-letter stream, as namespace/name */
   stream: string;
-  /** in that stream, including the letters of other owners that share it */
+  /** the owner's letters in that stream */
   records: number;
-  /** records of that stream that no redrive of this owner has finished */
+  /** those of them that no redrive has sent back */
   toRedrive: number;
   /** the name of the pipeline; absent for a group */
   pipeline?: string;
+  /** both numbers may include the letters of others, since the stream is shared and was not read in full */
+  upperBound?: boolean;
 }
 
 /** A message that a group or a pipeline has given up. */
@@ -660,7 +672,7 @@ export interface Finding {
   /** critical if work is refused, or data is at risk */
   severity: 'critical' | 'warning';
   /** a stable word for the trouble */
-  kind: 'node-down' | 'no-controller' | 'only-copy' | 'awaited-witness' | 'possible-loss' | 'healing-blocked' | 'no-spare-node' | 'lost-replicas' | 'tier-unreachable' | 'tier-damaged' | 'tier-conflict' | 'tier-owner' | 'tier-unseen' | 'tier-behind' | 'low-disk' | 'disk-quota' | 'no-kafka-listener' | 'missing-listener' | 'shared-address' | 'issuer-without-keys' | 'open-issuer' | 'cannot-check' | 'cannot-write' | 'failed-compaction' | 'stopped-mirror' | 'broken-link' | 'lagging-mirror' | 'lost-offsets' | 'stray-records' | 'stuck-schedule' | 'skipped-times' | 'worker-down' | 'low-memory' | 'halted-connector' | 'halted-job' | 'parked-connector' | 'failing-connector' | 'lagging-connector' | 'skipped-records' | 'missed-tombstones' | 'no-worker' | 'unknown-outcome' | 'parked-stage' | 'evaded-unique' | 'unclaimed-events' | 'untyped-input' | 'old-revision' | 'blocked-key' | 'offset-past-end' | 'lag-without-members' | 'dead-letters' | 'old-transaction' | 'two-replicas' | 'ignored-config' | 'expiring-certificate';
+  kind: 'node-down' | 'no-controller' | 'only-copy' | 'awaited-witness' | 'possible-loss' | 'healing-blocked' | 'no-spare-node' | 'lost-replicas' | 'tier-unreachable' | 'tier-damaged' | 'tier-conflict' | 'tier-owner' | 'tier-unseen' | 'tier-behind' | 'lost-records' | 'held-records' | 'low-disk' | 'disk-quota' | 'no-kafka-listener' | 'missing-listener' | 'shared-address' | 'issuer-without-keys' | 'open-issuer' | 'cannot-check' | 'cannot-write' | 'failed-compaction' | 'stopped-mirror' | 'broken-link' | 'lagging-mirror' | 'lost-offsets' | 'stray-records' | 'stuck-schedule' | 'skipped-times' | 'worker-down' | 'low-memory' | 'halted-connector' | 'halted-job' | 'parked-connector' | 'failing-connector' | 'lagging-connector' | 'skipped-records' | 'missed-tombstones' | 'no-worker' | 'unknown-outcome' | 'parked-stage' | 'evaded-unique' | 'unclaimed-events' | 'untyped-input' | 'old-revision' | 'blocked-key' | 'offset-past-end' | 'lag-without-members' | 'dead-letters' | 'old-transaction' | 'two-replicas' | 'ignored-config' | 'expiring-certificate';
   /** such as `Group/shop/billing`, `Node/2` or `Cluster` */
   object: string;
   /** the trouble, for people */
@@ -889,13 +901,13 @@ export interface GroupSpec {
   mirror?: boolean;
   /** The event types to deliver, as patterns. By default all records. */
   types?: string[];
-  /** Whether the messages of a key keep their order. */
+  /** Whether the messages of a key keep their order. By default key on a compacted stream. */
   ordering?: 'none' | 'key';
   /** Whether a failed message holds up its key. Needs ordering: key. */
   onFailure?: 'hold' | 'skip' | 'deadLetter';
   /** The unsettled messages of one partition that all members may hold. */
   maxInFlight?: number;
-  /** Attempts before a message goes to the dead-letter stream, if any. */
+  /** Attempts before a message is given up. By default 10 with a deadLetter stream, and otherwise no limit. */
   maxDeliveries?: number;
   /** The delay after a failed attempt. It doubles each time. */
   backoff?: {
@@ -913,7 +925,7 @@ export interface GroupSpec {
     /** The most messages that are handled at a time. */
     inFlight?: number;
   };
-  /** After this time from a message's first later, later counts as a failed attempt. */
+  /** After this time from a message's first later, without pauses, later counts as a failed attempt. */
   laterWithin?: string;
   /** A message that is not settled in this time goes to another consumer. */
   ackTimeout?: string;
@@ -921,7 +933,7 @@ export interface GroupSpec {
   commitWithin?: string;
   /** The most unfinished messages of one partition. By default 1000000, or 100000 with ordering: key. */
   maxOutstanding?: number;
-  /** The stream that gets the messages that are given up. */
+  /** The stream for messages that are given up; none drops them. By default the group keeps them. */
   deadLetter?: string;
   /** Where a new group begins: first, latest, an offset or a time. */
   start?: string;
@@ -2005,7 +2017,7 @@ export interface PipelineSpec {
   triggers?: string[];
   /** With key, an event whose key has an open instance starts none. */
   unique?: 'key' | 'none';
-  /** With unique: how long a repeated trigger is ignored. By default 24h. */
+  /** How long a trigger with the same source, id and key is dropped. By default 24h; 0s drops none. */
   dedupe?: string;
   /** The types that cancel the instances of their key, with compensation. */
   cancelOn?: string[];
@@ -2013,15 +2025,15 @@ export interface PipelineSpec {
   earlyEvents?: string;
   /** The most running instances of each partition. */
   maxParallel?: number;
-  /** Whether the instances of a key run one after another. */
+  /** Whether the instances of a key run one after another. By default key on a compacted input. */
   ordering?: 'none' | 'key';
-  /** Where a new pipeline begins: first, latest, an offset or a time. */
+  /** Where a new pipeline begins: first, latest, an offset or a time. Needed if the input has records. */
   start?: string;
   /** The ended instances that each partition keeps. */
   history?: number;
   /** The stream for instances that are given up. Without it they are parked. */
   deadLetter?: string;
-  /** Removes ended instances, with their values, after this time. */
+  /** Removes ended instances, with their values, after this time. By default the input's retention.time. */
   historyTime?: string;
   /** Cancels an instance after this time, with compensation. */
   timeout?: string;
@@ -2098,9 +2110,9 @@ export interface PipelineSpec {
         /** The longest delay. At most 7d. */
         to?: string;
       };
-      /** What happens if the last attempt ends without a known outcome. */
+      /** What follows a last attempt without a known outcome. By default park, if a compensation or a caller would act on it. */
       onUnknown?: 'fail' | 'park';
-      /** After this time from the stage's begin, later counts as a failed attempt. */
+      /** After this time from a task's first later, without pauses, later counts as a failed attempt. */
       within?: string;
     };
     /** Limits the tasks of all partitions together. */
@@ -2328,7 +2340,7 @@ export interface PromotionResultPipeline {
   mayRepeat: string | null;
 }
 
-/** The result of emptying a dead-letter stream. */
+/** The result of purging the dead letters of one owner. */
 export interface PurgeResult {
   /** as namespace/name, if the letters are those of a group */
   group?: string;
@@ -2336,7 +2348,7 @@ export interface PurgeResult {
   pipeline?: string;
   /** the dead-letter stream */
   stream: string;
-  /** the number of deleted records */
+  /** the number of deleted letters */
   purged: number;
 }
 
@@ -2404,12 +2416,16 @@ export interface ReceivedMessage {
   headerOrder?: string[];
   /** counts the deliveries to a group from 1; 0 = not delivered by a group */
   attempt: number;
-  /** names the record among all others, for deduplication */
+  /** names the record among all others */
   recordId?: string;
   /** how often the record was sent back from a dead-letter stream, if ever */
   redrives?: number;
   /** the id that a redriven record had at first */
   originalId?: string;
+  /** the id by which to drop repeated work; a redrive and a restore keep it */
+  workId?: string;
+  /** the only group or pipeline that gets the record, as Kind/name */
+  addressee?: string;
   /** settles the message, on any node */
   ticket: string;
 }
@@ -2516,12 +2532,16 @@ export interface RecordPreview {
   headerOrder?: string[];
   /** counts the deliveries to a group from 1; 0 = not delivered by a group */
   attempt: number;
-  /** names the record among all others, for deduplication */
+  /** names the record among all others */
   recordId?: string;
   /** how often the record was sent back from a dead-letter stream, if ever */
   redrives?: number;
   /** the id that a redriven record had at first */
   originalId?: string;
+  /** the id by which to drop repeated work; a redrive and a restore keep it */
+  workId?: string;
+  /** the only group or pipeline that gets the record, as Kind/name */
+  addressee?: string;
   /** true if a part of key, value or headers is left out */
   cut?: boolean;
   /** the size of the whole value, if the record is cut; -1 = unknown */
@@ -2560,12 +2580,16 @@ export interface RecordRow {
   headerOrder?: string[];
   /** counts the deliveries to a group from 1; 0 = not delivered by a group */
   attempt: number;
-  /** names the record among all others, for deduplication */
+  /** names the record among all others */
   recordId?: string;
   /** how often the record was sent back from a dead-letter stream, if ever */
   redrives?: number;
   /** the id that a redriven record had at first */
   originalId?: string;
+  /** the id by which to drop repeated work; a redrive and a restore keep it */
+  workId?: string;
+  /** the only group or pipeline that gets the record, as Kind/name */
+  addressee?: string;
 }
 
 /** A text, or Base64 if valueEncoding says so; null = none. Only jsonValues=true brings other JSON. */
@@ -3175,6 +3199,8 @@ export interface StreamSpec {
     time?: string;
     /** The bytes that each partition keeps. At least 1MiB. */
     size?: string;
+    /** With delete, time also deletes records that a group, a pipeline or a sink has not finished, and no finding reports such losses. */
+    unfinished?: 'delete' | 'keep';
     /** What stays on the nodes' disks. Older records move to the tier. */
     local?: {
       /** Records older than this leave the disks. At least 1s. */
@@ -3461,6 +3487,8 @@ export interface UpgradeResult {
   dryRun: boolean;
   /** a sentence on each new level */
   brings: string[];
+  /** the new defaults by which stored objects behave differently */
+  changes: BehaviourChange[];
 }
 
 /** The account of a person who logs in with a password. */

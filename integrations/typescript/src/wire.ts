@@ -331,12 +331,16 @@ export interface ReceivedMessage {
   headerOrder?: string[];
   /** counts the deliveries to a group from 1; 0 = not delivered by a group */
   attempt: number;
-  /** names the record among all others, for deduplication */
+  /** names the record among all others */
   recordId?: string;
   /** how often the record was sent back from a dead-letter stream, if ever */
   redrives?: number;
   /** the id that a redriven record had at first */
   originalId?: string;
+  /** the id by which to drop repeated work; a redrive and a restore keep it */
+  workId?: string;
+  /** the only group or pipeline that gets the record, as Kind/name */
+  addressee?: string;
   /** settles the message, on any node */
   ticket: string;
 }
@@ -408,12 +412,16 @@ export interface RecordPreview {
   headerOrder?: string[];
   /** counts the deliveries to a group from 1; 0 = not delivered by a group */
   attempt: number;
-  /** names the record among all others, for deduplication */
+  /** names the record among all others */
   recordId?: string;
   /** how often the record was sent back from a dead-letter stream, if ever */
   redrives?: number;
   /** the id that a redriven record had at first */
   originalId?: string;
+  /** the id by which to drop repeated work; a redrive and a restore keep it */
+  workId?: string;
+  /** the only group or pipeline that gets the record, as Kind/name */
+  addressee?: string;
   /** true if a part of key, value or headers is left out */
   cut?: boolean;
   /** the size of the whole value, if the record is cut; -1 = unknown */
@@ -452,12 +460,16 @@ export interface RecordRow {
   headerOrder?: string[];
   /** counts the deliveries to a group from 1; 0 = not delivered by a group */
   attempt: number;
-  /** names the record among all others, for deduplication */
+  /** names the record among all others */
   recordId?: string;
   /** how often the record was sent back from a dead-letter stream, if ever */
   redrives?: number;
   /** the id that a redriven record had at first */
   originalId?: string;
+  /** the id by which to drop repeated work; a redrive and a restore keep it */
+  workId?: string;
+  /** the only group or pipeline that gets the record, as Kind/name */
+  addressee?: string;
 }
 
 /** A text, or Base64 if valueEncoding says so; null = none. Only jsonValues=true brings other JSON. */

@@ -264,11 +264,15 @@ class RecordRow(TypedDict):
     attempt: int
     """counts the deliveries to a group from 1; 0 = not delivered by a group"""
     recordId: NotRequired[str]
-    """names the record among all others, for deduplication"""
+    """names the record among all others"""
     redrives: NotRequired[int]
     """how often the record was sent back from a dead-letter stream, if ever"""
     originalId: NotRequired[str]
     """the id that a redriven record had at first"""
+    workId: NotRequired[str]
+    """the id by which to drop repeated work; a redrive and a restore keep it"""
+    addressee: NotRequired[str]
+    """the only group or pipeline that gets the record, as Kind/name"""
 
 
 class InstanceValue(TypedDict):
@@ -400,11 +404,15 @@ class RecordPreview(TypedDict):
     attempt: int
     """counts the deliveries to a group from 1; 0 = not delivered by a group"""
     recordId: NotRequired[str]
-    """names the record among all others, for deduplication"""
+    """names the record among all others"""
     redrives: NotRequired[int]
     """how often the record was sent back from a dead-letter stream, if ever"""
     originalId: NotRequired[str]
     """the id that a redriven record had at first"""
+    workId: NotRequired[str]
+    """the id by which to drop repeated work; a redrive and a restore keep it"""
+    addressee: NotRequired[str]
+    """the only group or pipeline that gets the record, as Kind/name"""
     cut: NotRequired[bool]
     """true if a part of key, value or headers is left out"""
     valueBytes: NotRequired[int]
@@ -488,11 +496,15 @@ class ReceivedMessage(TypedDict):
     attempt: int
     """counts the deliveries to a group from 1; 0 = not delivered by a group"""
     recordId: NotRequired[str]
-    """names the record among all others, for deduplication"""
+    """names the record among all others"""
     redrives: NotRequired[int]
     """how often the record was sent back from a dead-letter stream, if ever"""
     originalId: NotRequired[str]
     """the id that a redriven record had at first"""
+    workId: NotRequired[str]
+    """the id by which to drop repeated work; a redrive and a restore keep it"""
+    addressee: NotRequired[str]
+    """the only group or pipeline that gets the record, as Kind/name"""
     ticket: str
     """settles the message, on any node"""
 
