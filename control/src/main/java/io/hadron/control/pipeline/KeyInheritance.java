@@ -26,9 +26,6 @@ final class KeyInheritance {
     private final Held held;
     private int inheritedBytes;
 
-    /** The pipelines with {@code unique}. Null until a list needs them. */
-    private @Nullable List<PipelineInfo> unique;
-
     KeyInheritance(PipelineWriter writer, Held held) {
         this.writer = writer;
         this.held = held;
@@ -68,7 +65,7 @@ final class KeyInheritance {
                     "Give each record a key. With the instance's key, they would replace each other.");
         }
         if (!mayInherit(held, position)
-                || (stream != null && wouldBeIgnored(stream, list, output))
+                || wouldMeetUniqueTwice(declared, stream, output)
                 || lacksHeap(output)) {
             return output;
         }
@@ -96,28 +93,31 @@ final class KeyInheritance {
         return key;
     }
 
-    /**
-     * Tells whether {@code unique} would ignore the record as a second trigger of its key: beside
-     * the other records of its list, or beside the instance that makes it.
-     */
-    private boolean wouldBeIgnored(StreamInfo stream, boolean list, ReportedOutput output) {
-        if (!list) {
-            PipelineInfo own = writer.metadata().pipeline(held.ref().pipeline());
-            return own != null && own.spec().unique() && triggers(own, stream, output);
-        }
-        if (unique == null) {
-            unique =
-                    writer.metadata().pipelines().stream()
-                            .filter(each -> each.spec().unique())
-                            .toList();
-        }
-        return unique.stream().anyMatch(reader -> triggers(reader, stream, output));
-    }
-
-    private static boolean triggers(PipelineInfo reader, StreamInfo stream, ReportedOutput output) {
-        if (!reader.streamId().equals(stream.id())) {
+    /** Tells whether {@code unique} could refuse the record as a second start of its key. */
+    private boolean wouldMeetUniqueTwice(
+            StageSpec.Output declared, @Nullable StreamInfo stream, ReportedOutput output) {
+        PipelineInfo own = writer.metadata().pipeline(held.ref().pipeline());
+        if (own == null) {
             return false;
         }
+        if (stream != null) {
+            for (PipelineInfo reader : writer.metadata().pipelinesOf(stream.id())) {
+                if (reader.spec().unique()
+                        && triggers(reader, output)
+                        && meetings(own).meetsTwice(reader, stream)) {
+                    return true;
+                }
+            }
+        }
+        var name = new StageSpec.Dependency(held.spec().name(), declared.name());
+        return held.workflow() && meetings(own).startsChildTwice(name);
+    }
+
+    private UniqueMeetings meetings(PipelineInfo own) {
+        return new UniqueMeetings(writer.metadata(), own.name(), writer.view.graphOf(held));
+    }
+
+    private static boolean triggers(PipelineInfo reader, ReportedOutput output) {
         List<String> triggers = reader.spec().triggers();
         String type =
                 Events.text(

@@ -205,4 +205,63 @@ class OutputKeysTest extends LocalTest {
                 .containsExactly(null, null, "k");
         assertThat(admin.describe("next").instances().started()).isEqualTo(2);
     }
+
+    private void uniqueOnLetters(String stages) {
+        hadron.applyYaml(
+                "{kind: Pipeline, metadata: {name: next}, spec: {input: letters, unique: key, stages: [%s]}}"
+                        .formatted(stages));
+    }
+
+    private long startedByNext() {
+        hadron.settle();
+        return admin.describe("next").instances().started();
+    }
+
+    @Test
+    void theOnlyOutputToAPipelineWithUniqueHasTheKey() {
+        uniqueOnLetters("{name: x}");
+        pipeline("stages: [{name: a, outputs: [{name: o, stream: letters}]}]");
+        work("a", _ -> output("v"));
+
+        publish("k", "v");
+
+        assertThat(keys("letters")).containsExactly("k");
+    }
+
+    @Test
+    void twoOutputsBothStartAPipelineWithUnique() {
+        uniqueOnLetters("{name: x}");
+        pipeline(
+                "stages: [{name: a, outputs: [{name: o, stream: letters}, {name: more, stream: letters}]}]");
+        work("a", _ -> output("seller").output("more", text("courier")));
+
+        publish("k", "v");
+
+        assertThat(startedByNext()).isEqualTo(2);
+    }
+
+    @Test
+    void aRingGoesOnWhileItsFirstInstanceIsOpen() {
+        uniqueOnLetters("{name: x, outputs: [{name: o, stream: in}]}, {name: y, after: [x]}");
+        pipeline("stages: [{name: a, outputs: [{name: o, stream: letters, optional: true}]}]");
+        hadron.stage("next", "x").handle(_ -> output("v"));
+        work("a", task -> task.root().keyText() == null ? StageOutcome.done() : output("v"));
+
+        hadron.publish("letters", Event.record("k", "v"));
+
+        assertThat(startedByNext()).isEqualTo(2);
+    }
+
+    @Test
+    void twoCallsBothStartAChildWithUnique() {
+        hadron.applyYaml(
+                "{kind: Pipeline, metadata: {name: next}, spec: {input: letters, triggers: [never], unique: key, stages: [{name: x}]}}");
+        pipeline(
+                "triggers: [go], stages: [{name: a, outputs: [{name: o}, {name: more}]}, {name: b, call: next, with: a.o}, {name: c, call: next, with: a.more}]");
+        work("a", _ -> output("seller").output("more", text("courier")));
+
+        hadron.publish("in", Event.ofType("go", "{}").key("k"));
+
+        assertThat(startedByNext()).isEqualTo(2);
+    }
 }

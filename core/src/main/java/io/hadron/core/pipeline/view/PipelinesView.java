@@ -13,6 +13,7 @@ import io.hadron.core.pipeline.state.PartitionPipeline;
 import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.state.PipelineInstance;
 import io.hadron.core.pipeline.state.PipelineState;
+import io.hadron.core.pipeline.state.RevisionGraph;
 import io.hadron.core.pipeline.state.StageQueue;
 import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.state.WorkflowTaskInputs;
@@ -116,6 +117,14 @@ public final class PipelinesView {
                         state.require(ref.pipeline())
                                 .readTask(ref.offset(), held.spec().name(), ref.item())),
                 pieces);
+    }
+
+    /** Returns the revision of a task's instance; the newest one if the task is gone. */
+    public RevisionGraph graphOf(Held held) {
+        Ref ref = held.ref();
+        PartitionPipeline pipeline = state.require(ref.pipeline());
+        StageRun run = pipeline.readTask(ref.offset(), held.spec().name(), ref.item());
+        return run == null ? pipeline.graph() : run.instance.graph();
     }
 
     /** Returns a parked task that takes a worker, or null. */
