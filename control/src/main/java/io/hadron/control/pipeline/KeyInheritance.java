@@ -1,6 +1,7 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.control.pipeline.OutputChecks.Refused;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.StageSpec;
@@ -11,6 +12,7 @@ import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.batch.UnwrappedRecord;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,9 @@ final class KeyInheritance {
     private final PipelineWriter writer;
     private final Held held;
     private int inheritedBytes;
+
+    /** The compacted streams in which an output of this task has inherited the key. */
+    private final List<QualifiedName> compacted = new ArrayList<>(0);
 
     KeyInheritance(PipelineWriter writer, Held held) {
         this.writer = writer;
@@ -68,6 +73,16 @@ final class KeyInheritance {
                 || wouldMeetUniqueTwice(declared, stream, output)
                 || lacksHeap(output)) {
             return output;
+        }
+        if (stream != null && stream.spec().retention().compact()) {
+            if (compacted.contains(stream.name())) {
+                throw new Refused(
+                        ErrorCode.KEY_REQUIRED,
+                        "the output %s is the second one without a key to %s, which is compacted, so it needs a key of its own"
+                                .formatted(declared.name(), stream.name()),
+                        "Give it a key. With the instance's key, it would replace the first one.");
+            }
+            compacted.add(stream.name());
         }
         return new ReportedOutput(
                 Events.withKey(output.bytes(), key(declared.name(), output)), null);

@@ -264,4 +264,18 @@ class OutputKeysTest extends LocalTest {
 
         assertThat(startedByNext()).isEqualTo(2);
     }
+
+    @Test
+    void twoOutputsWithoutKeysIntoACompactedStreamAreParked() {
+        hadron.applyYaml(TABLE);
+        pipeline(
+                "stages: [{name: a, outputs: [{name: o, stream: table}, {name: more, stream: table}]}]");
+        work("a", _ -> output("debit").output("more", text("credit")));
+
+        String id = publish("k", "v");
+
+        assertThat(state(id)).isEqualTo("PARKED");
+        assertThat(admin.instance("p", id).timeline().toString()).contains("a key of its own");
+        assertThat(hadron.outputs("table")).isEmpty();
+    }
 }
