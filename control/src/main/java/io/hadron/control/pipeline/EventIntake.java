@@ -30,6 +30,9 @@ final class EventIntake {
     /** A held event is read again after this time: it may be deleted, or match no longer. */
     private static final long RECHECK_MS = 10_000;
 
+    /** The variant of all work ids but those that stand for a published record. */
+    private static final int HASHED_VARIANT = 2;
+
     private final PipelineWriter writer;
     private LargePayloads.@Nullable Lease lease;
     private @Nullable String problem;
@@ -76,7 +79,7 @@ final class EventIntake {
     Events.Found trigger(Events.Found copy, RecordView record, PipelineView view) {
         Events.Found event =
                 view.graph().rules().hasSafeDefaults() && view.pipeline.dedupeMs() > 0
-                        ? withId(copy, record, view.name())
+                        ? withId(copy, record, view)
                         : copy;
         long tenant = Events.tenant(record, view.graph().spec().tenants());
         return identified(
@@ -92,7 +95,7 @@ final class EventIntake {
     }
 
     /** Adds the hashes by which the pipeline knows a repeat. */
-    private static Events.Found withId(Events.Found copy, RecordView record, String pipeline) {
+    private static Events.Found withId(Events.Found copy, RecordView record, PipelineView view) {
         // A pipeline without triggers gets a structured CloudEvent as it is stored.
         RecordView named = record instanceof UnwrappedRecord ? record : UnwrappedRecord.of(record);
         ByteBuffer given = named.header(ReservedHeaders.ID);
@@ -101,9 +104,10 @@ final class EventIntake {
         }
         InputEvent hashes = copy.event().id() != 0 ? copy.event() : Events.keyOf(record);
         long id = hashes.id() != 0 ? hashes.id() : Events.id(named);
-        String letter = letterOf(record, pipeline);
-        if (letter != null) {
-            id ^= Events.hash(letter.getBytes(StandardCharsets.UTF_8));
+        String letter = letterOf(record, view.name());
+        String name = letter != null ? letter : outputOf(record);
+        if (name != null) {
+            id ^= Events.hash(name.getBytes(StandardCharsets.UTF_8));
         }
         return new Events.Found(copy.event().withId(id, hashes.keyCheck()), copy.bytes());
     }
@@ -120,6 +124,16 @@ final class EventIntake {
         String letter = Events.text(record, ReservedHeaders.REDRIVEN_FROM);
         String maker = letter == null ? null : Events.text(record, ReservedHeaders.INSTANCE);
         return maker != null && maker.startsWith(pipeline + "/") ? letter : null;
+    }
+
+    /**
+     * Names the output of an instance that a record is; otherwise null. Its handler may have given
+     * all outputs the id of its own event.
+     */
+    private static @Nullable String outputOf(RecordView record) {
+        UUID work = record.header(ReservedHeaders.INSTANCE) == null ? null : WorkIds.read(record);
+        // A redriven letter names an instance too, but stands for its event.
+        return work == null || work.variant() != HASHED_VARIANT ? null : work.toString();
     }
 
     Events.Found identified(Events.Found event, RecordView record) {

@@ -167,4 +167,16 @@ class PipelineDefaultsTest extends LocalTest {
         hadron.advance(Duration.ofMinutes(10));
         assertThat(values("letters")).containsExactly("v");
     }
+
+    @Test
+    void outputsWithTheIdOfTheirEventAreNoRepeats() {
+        pipelineOn("next", "out");
+        pipeline("stages: [{name: a, outputs: [{name: o, stream: out, many: true}]}]");
+        work("a", _ -> StageOutcome.done().outputs("o", List.of(ORDER, ORDER, ORDER)));
+        String id = "0/" + hadron.publish("in", ORDER).offset();
+        assertThat(started("next")).isEqualTo(3);
+
+        admin.rerun("p", id, "a");
+        assertThat(started("next")).isEqualTo(6);
+    }
 }
