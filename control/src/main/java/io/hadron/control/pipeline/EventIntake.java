@@ -33,6 +33,9 @@ final class EventIntake {
     /** The variant of all work ids but those that stand for a published record. */
     private static final int HASHED_VARIANT = 2;
 
+    /** The bits of an id that its type changes. The lowest one stays set, since 0 is no id. */
+    private static final long TYPE_BITS = 0xFFFF_FFFF_FFFEL;
+
     private final PipelineWriter writer;
     private LargePayloads.@Nullable Lease lease;
     private @Nullable String problem;
@@ -104,6 +107,11 @@ final class EventIntake {
         }
         InputEvent hashes = copy.event().id() != 0 ? copy.event() : Events.keyOf(record);
         long id = hashes.id() != 0 ? hashes.id() : Events.id(named);
+        String type = Events.text(named, ReservedHeaders.TYPE);
+        if (type != null && !view.graph().spec().unique()) {
+            // Independent senders share a default source, and a true repeat has the same type.
+            id ^= Events.hash(type.getBytes(StandardCharsets.UTF_8)) & TYPE_BITS;
+        }
         String letter = letterOf(record, view.name());
         String name = letter != null ? letter : outputOf(record);
         if (name != null) {

@@ -179,4 +179,13 @@ class PipelineDefaultsTest extends LocalTest {
         admin.rerun("p", id, "a");
         assertThat(started("next")).isEqualTo(6);
     }
+
+    @Test
+    void anEventOfAnotherTypeIsNoRepeat() {
+        pipelineOn("p", "in");
+        Event other = Event.ofType("paid", "{}").key("k").source("/shop").id("1");
+
+        assertThat(List.of(starts("in", ORDER), starts("in", other), starts("in", other)))
+                .containsExactly(true, true, false);
+    }
 }
