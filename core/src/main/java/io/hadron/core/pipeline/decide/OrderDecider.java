@@ -126,13 +126,11 @@ record OrderDecider(
                 return new Unfit("another instance of its key is open");
             }
             PipelineSpec newest =
-                    caller != null && pipeline.rules().guessesNoUndoing()
-                            ? pipeline.graph().spec()
-                            : null;
+                    pipeline.rules().guessesNoUndoing() ? pipeline.graph().spec() : null;
             String misfit =
                     stage.isEmpty()
                             ? null
-                            : new RerunCheck(instance, instance.graph(), newest)
+                            : new RerunCheck(instance, instance.graph(), newest, caller != null)
                                     .misfit(stage.getAsInt());
             if (misfit != null) {
                 return new Unfit(misfit);

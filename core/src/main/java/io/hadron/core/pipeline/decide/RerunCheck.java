@@ -15,18 +15,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks from which stages an ended instance may run again.
  *
- * @param newest null = the edges may stand in for {@code undoes}. A child's compensations must have
- *     that field, at least in this revision
+ * @param newest null = the edges stand in for {@code undoes}. Otherwise a compensation may have that
+ *     field in this revision, and needs it unless it gets the outputs of all that it may undo
+ * @param called a child's compensations always need the field
  */
-record RerunCheck(PipelineInstance instance, RevisionGraph graph, @Nullable PipelineSpec newest) {
+record RerunCheck(
+        PipelineInstance instance,
+        RevisionGraph graph,
+        @Nullable PipelineSpec newest,
+        boolean called) {
     /** Returns why a rerun from the stage is refused, with advice; or null. */
     @Nullable String misfit(int stage) {
-        String undeclared = undeclared(stage);
+        String reason = obstacle(stage);
+        String undeclared = called || reason == null ? undeclared(stage) : null;
         if (undeclared != null) {
             return "the compensation %1$s lacks 'undoes', so a rerun could skip work that it has undone. Name the stages that %1$s undoes, or write 'undoes: []' if it undoes nothing, apply the document, and repeat the rerun"
                     .formatted(undeclared);
         }
-        String reason = obstacle(stage);
         if (reason == null) {
             return null;
         }
@@ -50,11 +55,22 @@ record RerunCheck(PipelineInstance instance, RevisionGraph graph, @Nullable Pipe
             return null;
         }
         for (int each : graph.flow.order) {
-            if (rule.isUndeclared(each) && hasDoneTask(each) && declared(each) == null) {
+            if (rule.isUndeclared(each)
+                    && hasDoneTask(each)
+                    && declared(each) == null
+                    && (called || (anew.get(each) && reachesKeptWork(rule, each, anew)))) {
                 return graph.stage(each).name();
             }
         }
         return null;
+    }
+
+    /** The work whose outputs a compensation gets is left to {@link #undoneBefore}. */
+    private boolean reachesKeptWork(UndoneStages rule, int compensation, BitSet anew) {
+        BitSet work = rule.atMostBy(compensation);
+        work.andNot(anew);
+        graph.flow.node(compensation).sources().forEach(source -> work.clear(source.stage()));
+        return work.stream().anyMatch(this::hasDoneTask);
     }
 
     /** Returns {@code undoes} of a compensation, which only the newest revision may have. */
