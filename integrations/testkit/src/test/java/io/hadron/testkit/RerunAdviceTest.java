@@ -3,8 +3,11 @@ package io.hadron.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hadron.client.Event;
 import io.hadron.client.StageOutcome;
+import io.hadron.client.admin.InstanceFilter;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,5 +54,31 @@ class RerunAdviceTest extends LocalTest {
 
         assertThat(state(id)).isEqualTo("DONE");
         assertThat(charges).hasValue(refunds ? 2 : 1);
+    }
+
+    @Test
+    void aChildThatHasUndoneACallIsRerunFromThatCall() {
+        hadron.applyYaml(
+                """
+                {kind: Stream, metadata: {name: calls}}
+                ---
+                {kind: Pipeline, metadata: {name: g}, spec: {input: letters, triggers: [never],
+                  returns: [charge.o], stages: [{name: charge, outputs: [{name: o}]}]}}
+                ---
+                {kind: Pipeline, metadata: {name: c}, spec: {input: calls, triggers: [never],
+                  stages: [{name: pay, call: g}, {name: ship, after: [pay]},
+                    {name: undo, onFailure: [ship], dependencies: [pay.o], undoes: [pay]}]}}
+                """);
+        pipeline("triggers: [go], stages: [{name: a, call: c}]");
+        shop("g", "c");
+        String id = "0/" + hadron.publish("in", Event.ofType("go", "{}").key("k")).offset();
+        assertThat(state(id)).isEqualTo("PARKED");
+
+        assertThatThrownBy(() -> admin.retry("p", id))
+                .hasMessageContaining("the first stage whose work was undone");
+        admin.rerun("c", admin.instances("c", InstanceFilter.ALL).getFirst().id(), "pay");
+
+        assertThat(state(id)).isEqualTo("DONE");
+        assertThat(charges).hasValue(2);
     }
 }

@@ -118,7 +118,7 @@ public final class CallRepetition {
         }
         return new Unfit(
                 CallApplier.NO_SAFE_KEYS
-                        + ". For the rerun, each compensation of the child needs 'undoes'. Then name the stage that has failed in: hadron pipeline rerun "
+                        + ". For the rerun, a compensation of the child needs 'undoes' if it has none. Name the first stage whose work was undone, or else the one that has failed, in: hadron pipeline rerun "
                         + callee(pipeline, task)
                         + " "
                         + child.partition()
