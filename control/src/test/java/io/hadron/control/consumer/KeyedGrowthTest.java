@@ -82,4 +82,14 @@ class KeyedGrowthTest {
         assertThat(moved.warnings(ObjectRef.parse("Pipeline/default/p")))
                 .anyMatch(text -> text.contains("its input is a mirror"));
     }
+
+    @ParameterizedTest
+    @CsvSource({"20, '', true", "20, 'dedupe: 0s, ', false", "19, '', false"})
+    void repeatsAreWarnedOfWhereverTheyAreDropped(int level, String dedupe, boolean warns) {
+        Consequences grown = of(level, dedupe + "stages: [{name: a}]", BUSY, GROWN);
+
+        assertThat(grown.warnings(ObjectRef.parse("Stream/default/in")))
+                .filteredOn(text -> text.contains("start a second instance"))
+                .hasSize(warns ? 1 : 0);
+    }
 }

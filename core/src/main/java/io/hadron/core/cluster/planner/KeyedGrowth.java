@@ -60,6 +60,13 @@ record KeyedGrowth(
                             "keys move to other partitions. Open instances of "
                                     + pipeline.ref()
                                     + " still get their events, but a trigger that is repeated across this change may start a second instance; let the publishers finish their retries first");
+                } else if (state.featureLevel() >= FeatureLevel.SAFE_DEFAULTS
+                        && !pipeline.spec().events().dedupeOrDefault().isZero()) {
+                    warnings.accept(
+                            growth.ref(),
+                            "a trigger of "
+                                    + pipeline.ref()
+                                    + " that is repeated across this change may reach another partition, and start a second instance; let the publishers finish their retries first");
                 }
             }
         }
