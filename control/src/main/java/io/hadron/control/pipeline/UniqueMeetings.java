@@ -37,7 +37,7 @@ record UniqueMeetings(MetadataView metadata, QualifiedName own, RevisionGraph gr
         return records > 1 || feedsOwn(reader);
     }
 
-    /** Tells whether an output starts a child with {@code unique} that its key could reach twice. */
+    /** Tells whether an output starts a {@code unique} child that its key could reach twice. */
     boolean startsChildTwice(StageSpec.Dependency output) {
         for (StageSpec stage : graph.spec().stages()) {
             CallSpec call = stage.call();

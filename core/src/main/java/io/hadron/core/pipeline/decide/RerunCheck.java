@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks from which stages an ended instance may run again.
  *
- * @param newest null = the edges stand in for {@code undoes}. Otherwise a compensation may have that
- *     field in this revision, and needs it unless it gets the outputs of all that it may undo
+ * @param newest null = the edges stand in for {@code undoes}. Otherwise a compensation may have
+ *     that field in this revision, and needs it unless it gets the outputs of all that it may undo
  * @param called a child's compensations always need the field
  */
 record RerunCheck(
