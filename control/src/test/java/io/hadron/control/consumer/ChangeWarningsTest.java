@@ -170,7 +170,7 @@ class ChangeWarningsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "in, partitions: 2",
+        "out, partitions: 2",
         "in, retention: {time: 1h}",
         "out, maxRecordSize: 2MiB",
         "g, maxInFlight: 5",
