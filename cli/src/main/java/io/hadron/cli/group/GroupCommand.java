@@ -207,6 +207,11 @@ public final class GroupCommand {
                 description = "Delete the group even if a branch manages it.")
         private boolean takeOver;
 
+        @Option(
+                names = "--allow-data-loss",
+                description = "Also delete its own dead letters that nobody has redriven.")
+        private boolean allowDataLoss;
+
         @Override
         protected int run(Session session) {
             KafkaGroupName kafka = session.names().kafkaGroup(group);
@@ -216,7 +221,11 @@ public final class GroupCommand {
             DeletedGroup deleted =
                     kafka == null
                             ? GroupOperations.delete(
-                                    session, session.names().ref("Group", name), takeOver, confirm)
+                                    session,
+                                    session.names().ref("Group", name),
+                                    allowDataLoss,
+                                    takeOver,
+                                    confirm)
                             : KafkaGroups.delete(session, kafka, confirm);
             session.output().object(deleted, _ -> "Deleted group " + name + ".\n");
             return ExitCode.OK;

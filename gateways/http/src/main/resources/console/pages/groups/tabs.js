@@ -158,7 +158,9 @@ function Partitions({ group }) {
 
 /** @param {Props} props */
 function GroupDocument({ group: { namespace, name } }) {
+  const loss = 'The group forgets which messages it has finished. The stream keeps them. '
+    + 'Its own dead letters are deleted, also those that nobody has redriven.';
   return html`
     <${ObjectDocument} kind="Group" namespace=${namespace} name=${name} onDeleted=${() => go('/groups')}
-      loss="The group forgets which messages it has finished. The stream keeps them." />`;
+      loss=${loss} />`;
 }

@@ -103,6 +103,22 @@ public record LetterOwner(
                         .anyMatch(object -> resolved(call, object).hasOwnLetters());
     }
 
+    /** Counts the own letters of a group that no redrive has sent back. They go with the group. */
+    public static long ownLettersToRedrive(Call call, ObjectRef group) {
+        long waiting = 0;
+        for (ObjectInfo object : call.admin().get("Group", group.namespace(), group.name())) {
+            // A group that has a deadLetter now may have own letters from before.
+            LetterOwner owner = of(object).withOwnLetters();
+            if (WorkerFacts.of(object).featureLevel() >= FeatureLevel.SAFE_DEFAULTS
+                    && owner.hasOwnLetters()) {
+                for (PartitionOffsets present : owner.offsets(call)) {
+                    waiting += LetterStates.ask(call, owner).unfinished(present);
+                }
+            }
+        }
+        return waiting;
+    }
+
     private LetterOwner withOwnLetters() {
         return new LetterOwner(false, namespace, name, input, OwnLetters.nameFor(name));
     }

@@ -10,6 +10,7 @@ import io.hadron.client.admin.SeekResult;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.ExplainedMessage;
 import io.hadron.client.internal.admin.SurveyedGroups;
+import io.hadron.core.model.OwnLetters;
 import io.hadron.core.text.Plural;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
@@ -183,13 +184,30 @@ public final class GroupOperations {
     }
 
     /**
-     * Deletes a group and its position.
+     * Deletes a group, its position and its own dead letters.
      *
+     * @param allowDataLoss also if it has own letters that nobody has redriven
      * @param confirm runs if the group exists, and throws to keep it
      */
     public static DeletedGroup delete(
-            Call call, ObjectRef ref, boolean takeOver, Runnable confirm) {
-        call.admin().group(ref.namespace() + "/" + ref.name());
+            Call call, ObjectRef ref, boolean allowDataLoss, boolean takeOver, Runnable confirm) {
+        String name = ref.namespace() + "/" + ref.name();
+        call.admin().group(name);
+        long waiting = allowDataLoss ? 0 : LetterOwner.ownLettersToRedrive(call, ref);
+        if (waiting > 0) {
+            throw new OperationFailure(
+                    FailureKind.CONFLICT,
+                    "the group "
+                            + name
+                            + " would lose "
+                            + Plural.of(waiting, "dead letter")
+                            + " that nobody has redriven",
+                    "see them with hadron dlq show "
+                            + ref.namespace()
+                            + "/"
+                            + OwnLetters.nameFor(ref.name())
+                            + "; redrive them first, or accept the loss with --allow-data-loss");
+        }
         ShareGroupTopics.sayOthers(call, ref.namespace(), ref.name());
         confirm.run();
         call.admin().delete(List.of(ref), true, takeOver).changes().stream()

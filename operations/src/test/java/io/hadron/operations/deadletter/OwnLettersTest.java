@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hadron.client.HadronClient;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.LocalCall;
+import io.hadron.operations.group.GroupOperations;
 import io.hadron.operations.group.Verdict;
 import io.hadron.testkit.LocalHadron;
 import java.time.Duration;
@@ -142,6 +143,31 @@ class OwnLettersTest {
         assertThat(hadron.admin().get("", "default", OWN)).isEmpty();
         group("billing", "");
         assertThat(desk.show("billing")).isEmpty();
+    }
+
+    @Test
+    void aGroupWithLettersToRedriveIsDeletedOnlyWithConsentToTheirLoss() {
+        ObjectRef billing = new ObjectRef("Group", "default", "billing");
+        group("billing", "");
+        reject("bad");
+        assertThatThrownBy(() -> GroupOperations.delete(desk, billing, false, false, () -> {}))
+                .hasMessageContaining("1 dead letter that nobody has redriven");
+        assertThat(desk.show("billing")).containsExactly("bad");
+
+        GroupOperations.delete(desk, billing, true, false, () -> {});
+        assertThat(hadron.admin().get("", "default", OWN)).isEmpty();
+    }
+
+    @Test
+    void redrivenLettersDoNotKeepTheirGroup() {
+        group("billing", "");
+        reject("bad");
+        assertThat(desk.redrive("billing")).isOne();
+        desk.next("billing", new Verdict.Ack());
+
+        ObjectRef billing = new ObjectRef("Group", "default", "billing");
+        GroupOperations.delete(desk, billing, false, false, () -> {});
+        assertThat(hadron.admin().get("Group", "default", "billing")).isEmpty();
     }
 
     @Test

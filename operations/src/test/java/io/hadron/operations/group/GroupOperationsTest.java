@@ -38,9 +38,10 @@ class GroupOperationsTest {
                 () -> {
                     throw OperationFailure.failed("no", "");
                 };
-        assertThatThrownBy(() -> GroupOperations.delete(call, ref, false, refuse)).hasMessage("no");
+        assertThatThrownBy(() -> GroupOperations.delete(call, ref, false, false, refuse))
+                .hasMessage("no");
         assertThat(GroupOperations.list(call, "default").json()).hasSize(1);
-        GroupOperations.delete(call, ref, false, () -> {});
+        GroupOperations.delete(call, ref, false, false, () -> {});
         assertThat(GroupOperations.list(call, "default").json()).isEmpty();
     }
 }

@@ -53,6 +53,8 @@ final class GroupRoutes {
             Param.text("stream", "Only in this stream of a group kafka:ID.");
     private static final Param<Boolean> DROP_DELAYED =
             Param.flag("dropDelayed", "Also skip the delayed messages before the position.");
+    private static final Param<Boolean> ALLOW_DATA_LOSS =
+            Param.flag("allowDataLoss", "Also its own dead letters that nobody has redriven.");
     private static final Param<MatchResult> MESSAGE =
             Param.of("message", "PARTITION/OFFSET, such as 0/42.", GroupRoutes::place).required();
 
@@ -102,7 +104,7 @@ final class GroupRoutes {
                         .answers(CancelledMessage.class, GroupRoutes::cancel),
                 Route.delete(GROUP, "Delete a group and its position.")
                         .command("group delete")
-                        .params(ObjectRoutes.TAKE_OVER)
+                        .params(ALLOW_DATA_LOSS, ObjectRoutes.TAKE_OVER)
                         .answers(DeletedGroup.class, GroupRoutes::delete));
     }
 
@@ -200,7 +202,11 @@ final class GroupRoutes {
         ObjectRef ref = request.names().ref("Group", request.group());
         return HttpAnswer.json(
                 GroupOperations.delete(
-                        request, ref, request.get(ObjectRoutes.TAKE_OVER), () -> {}));
+                        request,
+                        ref,
+                        request.get(ALLOW_DATA_LOSS),
+                        request.get(ObjectRoutes.TAKE_OVER),
+                        () -> {}));
     }
 
     private static MatchResult place(String text) {

@@ -166,6 +166,27 @@ public final class ShareGroups {
         }
     }
 
+    /** The request has no way to accept the loss of letters, which may be the only copies. */
+    private static void requireNoneToRedrive(ApiConnection door, GroupInfo group)
+            throws InterruptedException {
+        MetadataView view = new Catalog(door).view();
+        StreamInfo letters = LetterStreams.of(view, group);
+        if (letters == null
+                || !(view.object(ObjectRef.group(letters.name())) instanceof GroupInfo marks)) {
+            return;
+        }
+        GroupPartition figures = new GroupFigures(door).ofAllPartitions(marks).get(0);
+        if (figures == null) {
+            throw Errors.COORDINATOR_NOT_AVAILABLE.exception();
+        }
+        if (figures.getLag() > 0 && figures.getCommittedEnd() > figures.getLowMark()) {
+            throw Errors.POLICY_VIOLATION.exception(
+                    "the group "
+                            + group.name()
+                            + " has dead letters that nobody has redriven; redrive or purge them");
+        }
+    }
+
     /** A member would create the group again from its configs, which lack these settings. */
     private static void requireOnlyProgress(MetadataView view, GroupInfo group) {
         GroupSpec spec = group.spec();
@@ -199,6 +220,7 @@ public final class ShareGroups {
             if (hasMembers(found.all())) {
                 throw Errors.NON_EMPTY_GROUP.exception();
             }
+            requireNoneToRedrive(door, found.group());
         }
         ObjectEdit edit =
                 ObjectEdit.ofGroup(view -> {

@@ -138,6 +138,12 @@ class ShareConsumerTest {
         try (var reader = node.hadron().reader(letters).from(StartAt.first()).open()) {
             assertThat(requireNonNull(reader.poll(PATIENCE)).valueText()).isEqualTo("bad");
         }
+
+        Admin admin = node.admin();
+        List<String> ids = List.of(queue.group());
+        until(() -> errorOf(admin.deleteShareGroups(ids).all()) == Errors.POLICY_VIOLATION);
+        assertThat(node.hadron().admin().trim(letters, 0, 1)).isOne();
+        until(() -> errorOf(admin.deleteShareGroups(ids).all()) == Errors.NONE);
     }
 
     @Test
