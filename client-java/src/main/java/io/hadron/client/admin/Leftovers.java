@@ -10,7 +10,8 @@ public enum Leftovers {
 
     /**
      * They are deleted in the same change. {@link ChangeSet#allowDataLoss} must name those that
-     * hold data.
+     * hold data. Objects outside the namespaces of the files are not deleted, and the change set is
+     * refused while there are any.
      */
     PRUNE,
 

@@ -70,6 +70,28 @@ class BranchLeftoversTest {
     }
 
     @Test
+    void anotherTeamOnTheSameBranchPrunesNothing() {
+        String documents =
+                """
+                {kind: Namespace, metadata: {name: other}}
+                ---
+                {kind: Stream, metadata: {name: mails, namespace: other}}
+                """;
+        ChangeSet other =
+                ChangeSet.of("other.yaml", documents)
+                        .withBranch("main", 2)
+                        .withAllowDataLoss(List.of(OLD, "Stream/default/carts"));
+
+        assertThat(ChangeOperations.plan(call, other).notes())
+                .singleElement()
+                .asString()
+                .contains(OLD, "a branch of your own")
+                .doesNotContain("--prune");
+        assertThatThrownBy(() -> admin.apply(other, Leftovers.PRUNE)).hasMessageContaining(OLD);
+        assertThat(pipelines()).containsExactly("fulfil");
+    }
+
+    @Test
     void whatIsKeptStaysInTheBranch() {
         admin.apply(commit(2, "fulfilment"), Leftovers.KEEP);
 

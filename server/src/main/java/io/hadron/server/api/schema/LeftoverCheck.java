@@ -15,9 +15,11 @@ import io.hadron.proto.wire.ChangeResponse;
 import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.calls.FreshMetadata;
 import io.hadron.server.api.calls.RequestFailure;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -27,7 +29,7 @@ import java.util.stream.Collectors;
 public record LeftoverCheck(FreshMetadata fresh, Guard guard) {
     private static final int MOST_NAMED = 50;
 
-    /** Adds the leftovers to a plan, and the problem that they are. */
+    /** Adds to a plan the problems that the leftovers are, and those that pruning deletes. */
     public ChangeResponse addTo(ChangeResponse plan, SchemaRequestParser.Documents documents)
             throws RequestFailure, InterruptedException {
         if (!isAsked(documents.request())) {
@@ -40,11 +42,12 @@ public record LeftoverCheck(FreshMetadata fresh, Guard guard) {
         List<SchemaObject> leftovers = leftovers(view, documents);
         BranchLeftovers.Builder shown = BranchLeftovers.newBuilder();
         leftovers.stream()
+                .filter(prunable(documents))
                 .filter(guard::shows)
                 .forEach(object -> shown.addObjects(SchemaWireCodec.ref(object.ref())));
         return plan.toBuilder()
                 .setLeftovers(shown)
-                .addAllProblems(SchemaWireCodec.problems(problems(documents.request(), leftovers)))
+                .addAllProblems(SchemaWireCodec.problems(problems(documents, leftovers)))
                 .build();
     }
 
@@ -54,7 +57,7 @@ public record LeftoverCheck(FreshMetadata fresh, Guard guard) {
             return;
         }
         MetadataView view = fresh.fresh();
-        List<Problem> problems = problems(documents.request(), leftovers(view, documents));
+        List<Problem> problems = problems(documents, leftovers(view, documents));
         if (view.featureLevel() >= FeatureLevel.SAFE_DEFAULTS && !problems.isEmpty()) {
             throw SchemaWireCodec.rejected(problems);
         }
@@ -93,7 +96,41 @@ public record LeftoverCheck(FreshMetadata fresh, Guard guard) {
                         && ref.namespaceName().equals(NamespaceName.SYSTEM));
     }
 
-    private List<Problem> problems(ChangeRequest request, List<SchemaObject> leftovers) {
+    /**
+     * All namespaces share the names of branches, so an object outside the namespaces of the files
+     * may be another team's.
+     */
+    private static Predicate<SchemaObject> prunable(SchemaRequestParser.Documents documents) {
+        Set<NamespaceName> namespaces =
+                documents.parsed().documents().stream()
+                        .map(document -> document.ref())
+                        .filter(ref -> !ref.kind().isClusterWide())
+                        .map(ObjectRef::namespaceName)
+                        .collect(Collectors.toSet());
+        return object ->
+                !object.ref().kind().isClusterWide()
+                        && namespaces.contains(object.ref().namespaceName());
+    }
+
+    private List<Problem> problems(
+            SchemaRequestParser.Documents documents, List<SchemaObject> leftovers) {
+        String branch = "branch " + documents.request().getBranch();
+        Predicate<SchemaObject> prunable = prunable(documents);
+        List<Problem> problems = new ArrayList<>();
+        problems.addAll(
+                refusal(
+                        branch + " has objects that the files lack: ",
+                        leftovers.stream().filter(prunable).toList(),
+                        "add their files, delete them with --prune, or let them run on with --keep"));
+        problems.addAll(
+                refusal(
+                        branch + " has objects outside the namespaces of the files: ",
+                        leftovers.stream().filter(prunable.negate()).toList(),
+                        "if they are another team's, use a branch of your own; if they are yours, add their files, let them run on with --keep, or delete them by name with hadron delete --take-over"));
+        return problems;
+    }
+
+    private List<Problem> refusal(String text, List<SchemaObject> leftovers, String advice) {
         if (leftovers.isEmpty()) {
             return List.of();
         }
@@ -108,13 +145,6 @@ public record LeftoverCheck(FreshMetadata fresh, Guard guard) {
                 named.isEmpty()
                         ? others + " that you may not see"
                         : others == 0 ? names : names + " and " + others + " more";
-        return List.of(
-                Problem.of(
-                        ProblemCode.NOT_IN_FILES,
-                        "branch "
-                                + request.getBranch()
-                                + " has objects that the files lack: "
-                                + list,
-                        "add their files, delete them with --prune, or let them run on with --keep"));
+        return List.of(Problem.of(ProblemCode.NOT_IN_FILES, text + list, advice));
     }
 }
