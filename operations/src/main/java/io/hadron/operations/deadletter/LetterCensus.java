@@ -49,9 +49,22 @@ final class LetterCensus {
         this.total = offsets.stream().mapToLong(PartitionOffsets::records).sum();
         this.shared = owners.size() > 1 || !PurgeMarks.among(groups, first).heads().isEmpty();
         owners.forEach(owner -> found.put(owner, new ArrayList<>()));
-        if (total > 0 && !first.hasOwnLetters() && (shared || effort.thorough())) {
+        if (total > 0
+                && !first.hasOwnLetters()
+                && (shared || effort.thorough() || hasWrittenFewer(first))) {
             scan(first.letters());
         }
+    }
+
+    /** Tells whether the stream has more records than a group wrote, as after a change of name. */
+    private boolean hasWrittenFewer(LetterOwner owner) {
+        long written =
+                groups.stream()
+                        .filter(group -> LetterOwner.of(group).equals(owner))
+                        .flatMap(group -> group.partitions().stream())
+                        .mapToLong(part -> part.totals().deadLettered())
+                        .sum();
+        return !owner.pipeline() && written < total;
     }
 
     private void scan(String stream) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.HadronClient;
 import io.hadron.client.StageOutcome;
+import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.LocalCall;
 import io.hadron.testkit.LocalHadron;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,12 @@ class SharedLettersTest {
         assertThat(desk.list()).containsExactlyInAnyOrder("billing 0 0", "shipping 1 0");
         assertThat(desk.purge("shipping")).isOne();
         assertThat(hadron.outputs("dead")).isEmpty();
+    }
+
+    @Test
+    void theLastOwnerDoesNotInheritTheLettersOfADeletedOne() {
+        hadron.admin().delete(List.of(new ObjectRef("Group", "default", "billing")), true);
+        assertThat(desk.list()).containsExactly("shipping 1 1");
     }
 
     @Test
