@@ -158,6 +158,7 @@ function Purge({ owner, onDone }) {
       done=${(/** @type {PurgeResult} */ { purged }) => `Purged ${plural(purged, 'letter')}`}>
       <p>
         This deletes all its letters (${count(owner.records)} now), whatever is filtered or selected.
+        ${owner.toRedrive > 0 && `That includes ${plural(owner.toRedrive, 'letter')} that nobody has redriven.`}
       </p>
     <//>`;
 }

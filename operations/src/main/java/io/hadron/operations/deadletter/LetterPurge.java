@@ -5,6 +5,7 @@ import io.hadron.client.Message;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.PartitionOffsets;
 import io.hadron.core.model.Names;
+import io.hadron.core.text.Plural;
 import io.hadron.operations.Call;
 import io.hadron.operations.data.Backlog;
 import io.hadron.proto.ErrorCode;
@@ -31,6 +32,11 @@ final class LetterPurge {
 
     private long letters;
 
+    /** The letters that no redrive has sent back, and those whose state is not known. */
+    private long unsent;
+
+    private boolean exact = true;
+
     LetterPurge(Call call, LetterOwner owner, Allowance allowance) {
         this.call = call;
         this.owner = owner;
@@ -39,10 +45,20 @@ final class LetterPurge {
 
     PurgeResult run(LongConsumer confirm) {
         List<PartitionOffsets> present = owner.offsets(call);
+        LetterStates states = LetterStates.ask(call, owner);
         if (owner.hasOwnLetters()) {
             letters = present.stream().mapToLong(PartitionOffsets::records).sum();
+            unsent = present.stream().mapToLong(states::unfinished).sum();
+            exact = !states.partitions().isEmpty();
         } else {
-            read(present);
+            read(present, states);
+        }
+        if (unsent > 0) {
+            call.say(
+                    "warning: the purge includes "
+                            + (exact ? "" : "up to ")
+                            + Plural.of(unsent, "dead letter")
+                            + " that nobody has redriven");
         }
         confirm.accept(letters);
         Map<Integer, Long> hidden = new TreeMap<>();
@@ -61,7 +77,7 @@ final class LetterPurge {
     }
 
     /** The records decide whether a stream is shared, since other owners may be hidden. */
-    private void read(List<PartitionOffsets> present) {
+    private void read(List<PartitionOffsets> present, LetterStates states) {
         PurgeMarks own = PurgeMarks.ask(call, owner);
         Backlog.read(
                 call,
@@ -70,12 +86,23 @@ final class LetterPurge {
                 present,
                 record -> {
                     if (owner.owns(record)) {
-                        letters += own.cover(Letter.of(record)) ? 0 : 1;
+                        Letter letter = Letter.of(record);
+                        if (!own.cover(letter)) {
+                            count(letter, states);
+                        }
                     } else if (!firstNeeded.containsKey(record.partition()) && isNeeded(record)) {
                         firstNeeded.put(record.partition(), record.offset());
                     }
                     return true;
                 });
+    }
+
+    /** Asks the node about no single letter, since there may be millions. */
+    private void count(Letter letter, LetterStates states) {
+        String state = states.needsQuestion(letter) ? LetterStates.UNKNOWN : states.of(letter);
+        letters++;
+        unsent += state.equals(LetterStates.SENT) ? 0 : 1;
+        exact &= !state.equals(LetterStates.UNKNOWN);
     }
 
     /** Only its owner's purge frees a record. One that names no owner stays. */

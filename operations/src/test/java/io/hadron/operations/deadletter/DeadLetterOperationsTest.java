@@ -75,6 +75,14 @@ class DeadLetterOperationsTest {
     }
 
     @Test
+    void aPurgeSaysBeforeItsQuestionHowManyLettersNobodyHasRedriven() {
+        List<String> said = new ArrayList<>();
+        DeadLetterOperations.purge(call, owner, _ -> said.addAll(call.said()));
+        assertThat(said)
+                .contains("warning: the purge includes 1 dead letter that nobody has redriven");
+    }
+
+    @Test
     void aPurgeAsksWhileTheLettersExist() {
         List<DeadLetterRow> shown = new ArrayList<>();
         DeadLetterOperations.purge(
