@@ -20,7 +20,9 @@ import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.SourceFile;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -92,12 +94,34 @@ final class ChangedDefaults {
                 .filter(info -> !info.ref().namespace().startsWith("_"))
                 .forEach(all::read);
         all.specs.forEach(all::check);
-        return all.found.entrySet().stream()
+        List<BehaviourChange> changes = new ArrayList<>();
+        all.found.forEach((rule, names) ->
+                changes.add(new BehaviourChange(rule.change, rule.keep, List.copyOf(names))));
+        changes.addAll(ofBranches(objects));
+        return List.copyOf(changes);
+    }
+
+    /** An apply gives all its objects its revision, so the last one lacked those with an older. */
+    private static List<BehaviourChange> ofBranches(List<ObjectInfo> objects) {
+        Map<String, Long> newest = new HashMap<>();
+        objects.forEach(info -> newest.merge(info.branch(), info.branchRevision(), Long::max));
+        Map<String, List<String>> lacked = new TreeMap<>();
+        for (ObjectInfo info : objects) {
+            if (!info.branch().isEmpty()
+                    && !Owned.isOwned(info.ref().name())
+                    && info.branchRevision() < newest.getOrDefault(info.branch(), 0L)) {
+                lacked.computeIfAbsent(info.branch(), _ -> new ArrayList<>())
+                        .add(info.ref().toString());
+            }
+        }
+        return lacked.entrySet().stream()
                 .map(entry ->
                         new BehaviourChange(
-                                entry.getKey().change,
-                                entry.getKey().keep,
-                                List.copyOf(entry.getValue())))
+                                "an apply to the branch "
+                                        + entry.getKey()
+                                        + " is refused if it lacks these objects, as the last one did",
+                                "apply with --keep, or give each folder its own branch",
+                                entry.getValue().stream().sorted().toList()))
                 .toList();
     }
 

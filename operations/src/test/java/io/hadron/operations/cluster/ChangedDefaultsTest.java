@@ -61,6 +61,21 @@ class ChangedDefaultsTest {
                 .satisfies(change -> assertThat(change.objects()).containsExactly(object));
     }
 
+    private static ObjectInfo deployed(String name, String branch, long revision) {
+        ObjectInfo stream = object("Stream", name, "");
+        return new ObjectInfo(stream.ref(), 1, 1, stream.yaml(), "", branch, revision);
+    }
+
+    @Test
+    void aBranchIsNamedIfItsLastApplyLackedObjects() {
+        List<ObjectInfo> stored =
+                List.of(deployed("a", "main", 1), deployed("b", "main", 2), deployed("c", "x", 1));
+        assertThat(ChangedDefaults.of(stored)).singleElement().satisfies(change -> {
+            assertThat(change.change()).contains("branch main");
+            assertThat(change.objects()).containsExactly("Stream/default/a");
+        });
+    }
+
     @Test
     void anUnreadableDocumentDoesNotPassAsUnchanged() {
         assertThat(ChangedDefaults.of(List.of(object("Group", "g", "stream: s, newer: 1"))))
