@@ -107,13 +107,15 @@ final class EventIntake {
         }
         InputEvent hashes = copy.event().id() != 0 ? copy.event() : Events.keyOf(record);
         long id = hashes.id() != 0 ? hashes.id() : Events.id(named);
+        // With unique, ids are stored from earlier levels on, and handlers set them on purpose.
+        boolean unique = view.graph().spec().unique();
         String type = Events.text(named, ReservedHeaders.TYPE);
-        if (type != null && !view.graph().spec().unique()) {
+        if (type != null && !unique) {
             // Independent senders share a default source, and a true repeat has the same type.
             id ^= Events.hash(type.getBytes(StandardCharsets.UTF_8)) & TYPE_BITS;
         }
         String letter = letterOf(record, view.name());
-        String name = letter != null ? letter : outputOf(record);
+        String name = letter != null || unique ? letter : outputOf(record);
         if (name != null) {
             id ^= Events.hash(name.getBytes(StandardCharsets.UTF_8));
         }
