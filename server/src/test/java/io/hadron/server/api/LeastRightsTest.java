@@ -218,13 +218,12 @@ class LeastRightsTest {
         admin.apply(
                 documents(
                         "{kind: Stream, metadata: {name: table}, spec: {retention: {compact: true}}}"));
-        ChangeSet group =
-                documents("{kind: Group, metadata: {name: cache}, spec: {stream: table}}");
+        String group = "{kind: Group, metadata: {name: cache}, spec: {stream: table}}";
         Admin member = clientWith("groups: [cache], consume: [table]").admin();
 
-        member.apply(group);
+        member.apply(documents(group));
 
-        assertThat(member.apply(group).changes().getFirst().action()).isEqualTo("none");
+        assertThat(member.apply(documents(group)).changes().getFirst().action()).isEqualTo("none");
     }
 
     @Test
