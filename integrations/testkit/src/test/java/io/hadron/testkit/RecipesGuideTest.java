@@ -123,7 +123,8 @@ class RecipesGuideTest {
         Message end = hadron.outputs("outcomes").getFirst();
         assertThat(end.type()).isEqualTo("article.done");
         assertThat(end.valueText())
-                .contains("\"outputs\":{\"decide.final\":{\"key\":\"a\",\"value\":\"tea, shorter\"}}");
+                .contains(
+                        "\"outputs\":{\"decide.final\":{\"key\":\"a\",\"value\":\"tea, shorter\"}}");
     }
 
     private List<String> review() {

@@ -70,10 +70,12 @@ class ChangedDefaultsTest {
     void aBranchIsNamedIfItsLastApplyLackedObjects() {
         List<ObjectInfo> stored =
                 List.of(deployed("a", "main", 1), deployed("b", "main", 2), deployed("c", "x", 1));
-        assertThat(ChangedDefaults.of(stored)).singleElement().satisfies(change -> {
-            assertThat(change.change()).contains("branch main");
-            assertThat(change.objects()).containsExactly("Stream/default/a");
-        });
+        assertThat(ChangedDefaults.of(stored))
+                .singleElement()
+                .satisfies(change -> {
+                    assertThat(change.change()).contains("branch main");
+                    assertThat(change.objects()).containsExactly("Stream/default/a");
+                });
     }
 
     @Test
