@@ -21,6 +21,6 @@ class LoopSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(232, 92, 6);
+        return List.of(130, 327, 313, 21);
     }
 }
