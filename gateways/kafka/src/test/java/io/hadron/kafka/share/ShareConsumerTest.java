@@ -135,14 +135,17 @@ class ShareConsumerTest {
             until(() -> queue.lag() == 0);
         }
         String letters = node.hadron().admin().group(queue.group()).deadLetter();
+        long end;
         try (var reader = node.hadron().reader(letters).from(StartAt.first()).open()) {
-            assertThat(requireNonNull(reader.poll(PATIENCE)).valueText()).isEqualTo("bad");
+            var letter = requireNonNull(reader.poll(PATIENCE));
+            assertThat(letter.valueText()).isEqualTo("bad");
+            end = letter.offset() + 1;
         }
 
         Admin admin = node.admin();
         List<String> ids = List.of(queue.group());
         until(() -> errorOf(admin.deleteShareGroups(ids).all()) == Errors.POLICY_VIOLATION);
-        assertThat(node.hadron().admin().trim(letters, 0, 1)).isOne();
+        assertThat(node.hadron().admin().trim(letters, 0, end)).isEqualTo(end);
         until(() -> errorOf(admin.deleteShareGroups(ids).all()) == Errors.NONE);
     }
 
