@@ -1,6 +1,6 @@
 package io.hadron.core.model;
 
-/** What follows a last attempt whose outcome is unknown. */
+/** The fate of a stage whose last attempt has an unknown outcome. */
 public enum OnUnknown {
     /** The document does not say, so the rules of the feature level decide. */
     DEFAULT,

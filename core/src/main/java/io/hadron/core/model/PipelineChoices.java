@@ -1,7 +1,7 @@
 package io.hadron.core.model;
 
 /**
- * What the document of a pipeline states, where the other values of its spec do not tell. Stored
+ * The choices in the document of a pipeline that the other values of its spec do not show. Stored
  * from {@link FeatureLevel#SAFE_DEFAULTS} on.
  *
  * @param unordered it has {@code ordering: none}, which also holds on a compacted input

@@ -50,7 +50,7 @@ public final class LetterStreams {
 
     /**
      * Returns the change that creates a group's stream, and the group that remembers its redrives.
-     * Those of a following group follow too.
+     * For a following group, both are mirrors.
      */
     public static ChangeSet creation(MetadataView view, GroupInfo group) {
         QualifiedName name = OwnLetters.of(group.name());
