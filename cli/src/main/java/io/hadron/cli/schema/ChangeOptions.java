@@ -2,7 +2,7 @@ package io.hadron.cli.schema;
 
 import io.hadron.cli.session.Session;
 import io.hadron.client.admin.ChangeSet;
-import io.hadron.client.admin.Leftovers;
+import io.hadron.client.admin.LeftoverPolicy;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.schema.ChangeOperations;
 import java.io.IOException;
@@ -56,7 +56,7 @@ final class ChangeOptions {
             description = "Leave the branch's objects that the files lack as they are, this time.")
     private boolean keep;
 
-    Leftovers leftovers() {
+    LeftoverPolicy leftovers() {
         return ChangeOperations.leftovers(branch, prune, keep);
     }
 

@@ -35,12 +35,12 @@ public interface Admin {
     ChangeResult apply(ChangeSet changes);
 
     /** As {@link #plan(ChangeSet)}, for a branch that may have objects which the files lack. */
-    default ChangeResult plan(ChangeSet changes, Leftovers leftovers) {
+    default ChangeResult plan(ChangeSet changes, LeftoverPolicy leftovers) {
         throw new UnsupportedOperationException("this client cannot prune or keep");
     }
 
     /** As {@link #apply(ChangeSet)}, for a branch that may have objects which the files lack. */
-    default ChangeResult apply(ChangeSet changes, Leftovers leftovers) {
+    default ChangeResult apply(ChangeSet changes, LeftoverPolicy leftovers) {
         throw new UnsupportedOperationException("this client cannot prune or keep");
     }
 

@@ -3,7 +3,7 @@ package io.hadron.operations.schema;
 import io.hadron.client.Problem;
 import io.hadron.client.admin.ChangeResult;
 import io.hadron.client.admin.ChangeSet;
-import io.hadron.client.admin.Leftovers;
+import io.hadron.client.admin.LeftoverPolicy;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.Call;
 import io.hadron.operations.FailureKind;
@@ -25,31 +25,31 @@ public final class ChangeOperations {
      * would.
      */
     public static Report<ChangeReport> plan(Call call, ChangeSet changes) {
-        return plan(call, changes, Leftovers.REFUSE);
+        return plan(call, changes, LeftoverPolicy.REFUSE);
     }
 
-    public static Report<ChangeReport> plan(Call call, ChangeSet changes, Leftovers leftovers) {
+    public static Report<ChangeReport> plan(Call call, ChangeSet changes, LeftoverPolicy leftovers) {
         GroupStarts.check(call, changes);
         return planned(call.admin().plan(changes, leftovers));
     }
 
     public static Report<ChangeReport> apply(Call call, ChangeSet changes) {
-        return apply(call, changes, Leftovers.REFUSE);
+        return apply(call, changes, LeftoverPolicy.REFUSE);
     }
 
-    public static Report<ChangeReport> apply(Call call, ChangeSet changes, Leftovers leftovers) {
+    public static Report<ChangeReport> apply(Call call, ChangeSet changes, LeftoverPolicy leftovers) {
         GroupStarts.check(call, changes);
         return Report.of(ChangeReport.of(call.admin().apply(changes, leftovers)));
     }
 
     /** Reads the flags that decide on the objects of a branch which its files lack. */
-    public static Leftovers leftovers(String branch, boolean prune, boolean keep) {
+    public static LeftoverPolicy leftovers(String branch, boolean prune, boolean keep) {
         if ((prune || keep) && (branch.isEmpty() || prune == keep)) {
             throw OperationFailure.usage(
                     "--prune and --keep need --branch, and exclude each other",
                     "name the branch, and give one of the two");
         }
-        return prune ? Leftovers.PRUNE : keep ? Leftovers.KEEP : Leftovers.REFUSE;
+        return prune ? LeftoverPolicy.PRUNE : keep ? LeftoverPolicy.KEEP : LeftoverPolicy.REFUSE;
     }
 
     /** Deletes all the objects, or none. */

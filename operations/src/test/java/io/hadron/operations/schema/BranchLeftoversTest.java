@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hadron.client.Problem;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ChangeSet;
-import io.hadron.client.admin.Leftovers;
+import io.hadron.client.admin.LeftoverPolicy;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.LocalCall;
 import java.util.List;
@@ -58,12 +58,12 @@ class BranchLeftoversTest {
     @Test
     void pruningNeedsConsentToTheLossAndMayBeRepeated() {
         ChangeSet renamed = commit(2, "fulfilment");
-        assertThat(admin.plan(renamed, Leftovers.PRUNE).problems())
+        assertThat(admin.plan(renamed, LeftoverPolicy.PRUNE).problems())
                 .map(Problem::code)
                 .containsExactly("DATA_LOSS_NOT_ALLOWED");
 
-        admin.apply(renamed.withAllowDataLoss(List.of(OLD)), Leftovers.PRUNE);
-        admin.apply(commit(2, "fulfilment"), Leftovers.PRUNE);
+        admin.apply(renamed.withAllowDataLoss(List.of(OLD)), LeftoverPolicy.PRUNE);
+        admin.apply(commit(2, "fulfilment"), LeftoverPolicy.PRUNE);
 
         assertThat(pipelines()).containsExactly("fulfilment");
         assertThat(admin.get("Group", "default", "billing")).as("of no branch").hasSize(1);
@@ -87,13 +87,13 @@ class BranchLeftoversTest {
                 .asString()
                 .contains(OLD, "a branch of your own")
                 .doesNotContain("--prune");
-        assertThatThrownBy(() -> admin.apply(other, Leftovers.PRUNE)).hasMessageContaining(OLD);
+        assertThatThrownBy(() -> admin.apply(other, LeftoverPolicy.PRUNE)).hasMessageContaining(OLD);
         assertThat(pipelines()).containsExactly("fulfil");
     }
 
     @Test
     void whatIsKeptStaysInTheBranch() {
-        admin.apply(commit(2, "fulfilment"), Leftovers.KEEP);
+        admin.apply(commit(2, "fulfilment"), LeftoverPolicy.KEEP);
 
         assertThat(pipelines()).containsExactlyInAnyOrder("fulfil", "fulfilment");
         assertThat(admin.plan(commit(3, "fulfilment")).problems())
@@ -103,9 +103,9 @@ class BranchLeftoversTest {
 
     @Test
     void anOutdatedCommitPrunesNothing() {
-        admin.apply(commit(2, "fulfilment"), Leftovers.KEEP);
+        admin.apply(commit(2, "fulfilment"), LeftoverPolicy.KEEP);
 
-        assertThat(admin.plan(commit(1, "fulfil"), Leftovers.PRUNE).problems())
+        assertThat(admin.plan(commit(1, "fulfil"), LeftoverPolicy.PRUNE).problems())
                 .map(Problem::code)
                 .containsExactly("STALE_REVISION");
     }

@@ -13,7 +13,7 @@ import io.hadron.client.admin.DelayedMessage;
 import io.hadron.client.admin.Explanation;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.admin.KafkaGroupAdmin;
-import io.hadron.client.admin.Leftovers;
+import io.hadron.client.admin.LeftoverPolicy;
 import io.hadron.client.admin.LevelChange;
 import io.hadron.client.admin.NodeGroup;
 import io.hadron.client.admin.NodeMode;
@@ -74,21 +74,21 @@ public final class AdminCalls implements Admin {
 
     @Override
     public ChangeResult plan(ChangeSet changes) {
-        return plan(changes, Leftovers.REFUSE);
+        return plan(changes, LeftoverPolicy.REFUSE);
     }
 
     @Override
-    public ChangeResult plan(ChangeSet changes, Leftovers leftovers) {
+    public ChangeResult plan(ChangeSet changes, LeftoverPolicy leftovers) {
         return schema.change(Method.PLAN, changes, leftovers);
     }
 
     @Override
     public ChangeResult apply(ChangeSet changes) {
-        return apply(changes, Leftovers.REFUSE);
+        return apply(changes, LeftoverPolicy.REFUSE);
     }
 
     @Override
-    public ChangeResult apply(ChangeSet changes, Leftovers leftovers) {
+    public ChangeResult apply(ChangeSet changes, LeftoverPolicy leftovers) {
         ChangeResult result = schema.apply(changes, leftovers);
         new PipelineCalls(lane).awaitLeaders(result.changes());
         return result;
@@ -111,7 +111,7 @@ public final class AdminCalls implements Admin {
 
     @Override
     public ChangeResult lint(ChangeSet changes) {
-        return schema.change(Method.LINT, changes, Leftovers.REFUSE);
+        return schema.change(Method.LINT, changes, LeftoverPolicy.REFUSE);
     }
 
     @Override

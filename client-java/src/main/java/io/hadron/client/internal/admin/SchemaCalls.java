@@ -5,7 +5,7 @@ import io.hadron.client.HadronException;
 import io.hadron.client.admin.Change;
 import io.hadron.client.admin.ChangeResult;
 import io.hadron.client.admin.ChangeSet;
-import io.hadron.client.admin.Leftovers;
+import io.hadron.client.admin.LeftoverPolicy;
 import io.hadron.client.admin.ObjectDescription;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
@@ -45,16 +45,16 @@ final class SchemaCalls {
         this.calls = new BlockingCalls(lane);
     }
 
-    ChangeResult change(Method method, ChangeSet changes, Leftovers leftovers) {
-        if (leftovers != Leftovers.REFUSE && changes.branch().isEmpty()) {
+    ChangeResult change(Method method, ChangeSet changes, LeftoverPolicy leftovers) {
+        if (leftovers != LeftoverPolicy.REFUSE && changes.branch().isEmpty()) {
             throw new IllegalArgumentException(leftovers + " needs a change set with a branch");
         }
         ChangeRequest request =
-                FromWire.request(changes).toBuilder().setKeep(leftovers == Leftovers.KEEP).build();
+                FromWire.request(changes).toBuilder().setKeep(leftovers == LeftoverPolicy.KEEP).build();
         return FromWire.result(
                 calls.call(
                         method,
-                        leftovers == Leftovers.PRUNE ? pruning(request) : request,
+                        leftovers == LeftoverPolicy.PRUNE ? pruning(request) : request,
                         ChangeResponse.parser()));
     }
 
@@ -69,7 +69,7 @@ final class SchemaCalls {
         return request.toBuilder().addAllDeletes(plan.getLeftovers().getObjectsList()).build();
     }
 
-    ChangeResult apply(ChangeSet changes, Leftovers leftovers) {
+    ChangeResult apply(ChangeSet changes, LeftoverPolicy leftovers) {
         ChangeResult result = change(Method.APPLY, changes, leftovers);
         for (Change change : result.changes()) {
             change.warnings().forEach(text -> APPLY_LOG.warn("{}: {}", change.object(), text));

@@ -4,7 +4,7 @@ import static io.hadron.gateway.admin.ObjectRoutes.DRY_RUN;
 import static io.hadron.gateway.admin.ObjectRoutes.TAKE_OVER;
 
 import io.hadron.client.admin.ChangeSet;
-import io.hadron.client.admin.Leftovers;
+import io.hadron.client.admin.LeftoverPolicy;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.admin.SourceFile;
 import io.hadron.core.model.Names;
@@ -101,7 +101,7 @@ final class DocumentRoutes {
                         ChangeOperations.apply(request, changes(request), leftovers(request)));
     }
 
-    private static Leftovers leftovers(Request request) {
+    private static LeftoverPolicy leftovers(Request request) {
         return ChangeOperations.leftovers(
                 request.get(BRANCH), request.get(PRUNE), request.get(KEEP));
     }

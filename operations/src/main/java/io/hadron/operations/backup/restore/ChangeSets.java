@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.client.Problem;
 import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ChangeSet;
-import io.hadron.client.admin.Leftovers;
+import io.hadron.client.admin.LeftoverPolicy;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.operations.FailureKind;
@@ -119,7 +119,7 @@ final class ChangeSets {
 
     void apply(Admin admin, Draft.Branch branch) {
         // Each set has only a part of the branch's objects.
-        Leftovers others = branch.equals(Draft.Branch.NONE) ? Leftovers.REFUSE : Leftovers.KEEP;
+        LeftoverPolicy others = branch.equals(Draft.Branch.NONE) ? LeftoverPolicy.REFUSE : LeftoverPolicy.KEEP;
         sets.forEach(set -> admin.apply(set.withBranch(branch.name(), branch.revision()), others));
     }
 }

@@ -1,10 +1,10 @@
 package io.hadron.client.admin;
 
 /**
- * What becomes of the objects that the {@linkplain ChangeSet#branch branch} of a change set manages
- * and that its files lack.
+ * Decides on the leftovers of a change set: the objects that its {@linkplain ChangeSet#branch
+ * branch} manages and its files lack.
  */
-public enum Leftovers {
+public enum LeftoverPolicy {
     /** The change set is refused while there are any, from feature level 20 on. The default. */
     REFUSE,
 
