@@ -17,14 +17,12 @@ import io.hadron.server.audit.AuditFile;
 import io.hadron.server.cluster.ControllerMembership;
 import io.hadron.server.cluster.SecurityFit;
 import io.hadron.server.config.HostPort;
-import io.hadron.server.config.ListenerConfig;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.link.LinkHost;
 import io.hadron.server.link.LinkService;
 import io.hadron.server.metrics.AccessGauges;
 import io.hadron.server.metrics.BrokerMetrics;
 import io.hadron.server.network.NetworkContext;
-import io.hadron.server.network.NetworkServer;
 import io.hadron.server.network.NodeGreeting;
 import io.hadron.server.network.NodePorts;
 import io.hadron.server.network.PooledBuffers;
@@ -36,9 +34,6 @@ import io.hadron.server.tls.ListenerTls;
 import io.hadron.storage.Store;
 import io.hadron.storage.rocksdb.RocksStore;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -63,12 +58,10 @@ public final class HadronNode implements AutoCloseable {
     private final ControllerLink controller = new ControllerLink();
     private final AdminStart http;
     private final StartedParts parts = new StartedParts();
-    private final Map<String, String> listenerAddresses = new TreeMap<>();
+    private final ClientListeners listeners;
     private volatile Supplier<Readiness> readiness = () -> Readiness.waitingFor("start");
     private volatile Supplier<Readiness> caughtUp = readiness;
-    private @Nullable NetworkServer network;
     private @Nullable AdminServer admin;
-    private @Nullable KafkaStart kafka;
 
     private HadronNode(ServerConfig config, String version, CallOff callOff) {
         this.config = config;
@@ -80,6 +73,7 @@ public final class HadronNode implements AutoCloseable {
         this.founding = new Founding(config, ports, version, callOff);
         this.starting = new ControllerStart(config, ports);
         this.http = AdminStart.of(config, files);
+        this.listeners = new ClientListeners(config, ports, metrics, parts);
     }
 
     /** Starts a node and waits until it serves. */
@@ -122,8 +116,8 @@ public final class HadronNode implements AutoCloseable {
         ServingWaiter watch = startController(identity, store, groups);
         Api api = prepareDoor(identity, groups, watch);
         GatedHandler gate = openBrokerPort(identity, storage, groups, api);
-        openKafkaPort(identity, storage.buffers(), api, watch);
-        openListeners();
+        listeners.openKafka(identity, storage.buffers(), api, watch);
+        listeners.openNamed();
         NettyPeerNetwork peers = openPeerPort(storage, groups);
         long session = register(identity, store, groups, peers);
         watchDiskQuotas(identity, store, groups);
@@ -272,49 +266,9 @@ public final class HadronNode implements AutoCloseable {
         NetworkContext context =
                 new NetworkContext(
                         config, greeting, gate, metrics.network(), files.connections(config));
-        network =
-                parts.openPort(
-                        () -> NetworkServer.start(ports, context, storage.buffers()),
-                        "listen.port (--port)");
+        listeners.openBroker(context, storage.buffers());
         parts.undoWith(groups.director()::close);
         return gate;
-    }
-
-    private void openKafkaPort(
-            NodeIdentity identity, PooledBuffers buffers, Api api, ServingWaiter watch)
-            throws NodeStartException {
-        if (config.kafka().enabled()) {
-            var host = new NodeKafkaHost(config, identity, api, watch, buffers, metrics);
-            var factory = KafkaStart.checkedFactory(config);
-            kafka =
-                    parts.openPort(
-                            () ->
-                                    new KafkaStart(
-                                            host, factory, network().openKafka(ports, buffers)),
-                            "kafka.port (--kafka-port)");
-        }
-    }
-
-    private void openListeners() throws NodeStartException {
-        for (ListenerConfig listener : config.listeners()) {
-            int port =
-                    StartedParts.bind(
-                            () ->
-                                    switch (listener.protocol()) {
-                                        case HADRON -> network().open(ports, listener);
-                                        case KAFKA -> Objects.requireNonNull(kafka).open(listener);
-                                    },
-                            listener.setting("port"));
-            listenerAddresses.put(
-                    listener.protocol().property(listener.name()),
-                    listener.addressForClients(config.listen(), port).toString());
-            metrics.gauge(
-                    "hadron.listener.connections",
-                    "Open connections of a further listener",
-                    "listener",
-                    listener.name(),
-                    () -> network().connections(listener.name()));
-        }
     }
 
     /** Opens the port for other nodes. Returns null without a cluster secret. */
@@ -352,7 +306,7 @@ public final class HadronNode implements AutoCloseable {
                         port(),
                         peers == null ? -1 : peers.port(),
                         kafkaPort(),
-                        listenerAddresses);
+                        listeners.addresses());
     }
 
     private void watchDiskQuotas(NodeIdentity identity, Store store, HostedGroups groups) {
@@ -396,9 +350,7 @@ public final class HadronNode implements AutoCloseable {
 
     private void serve(GatedHandler gate) {
         gate.open();
-        if (kafka != null) {
-            kafka.serve();
-        }
+        listeners.serveKafka();
     }
 
     private void startHousekeeping(NodeStorage storage) {
@@ -463,10 +415,6 @@ public final class HadronNode implements AutoCloseable {
 
     // ------------------------------------------------------------------ parts
 
-    private NetworkServer network() {
-        return Objects.requireNonNull(network, "not listening");
-    }
-
     private void waitsFor(String what) {
         Readiness now = Readiness.waitingFor(what);
         readiness = () -> now;
@@ -476,12 +424,12 @@ public final class HadronNode implements AutoCloseable {
 
     /** The bound broker port. */
     public int port() {
-        return network().port();
+        return listeners.port();
     }
 
     /** The bound port for Kafka's clients, or -1 if there is none. */
     public int kafkaPort() {
-        return kafka == null ? -1 : kafka.port();
+        return listeners.kafkaPort();
     }
 
     /** The bound admin port, or -1 if there is none. */
