@@ -8,6 +8,7 @@ import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.machine.MetadataMachine;
 import io.hadron.core.cluster.planner.Backlog;
 import io.hadron.core.cluster.planner.Consequences;
+import io.hadron.core.cluster.planner.OpenWork;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.FeatureLevel;
@@ -90,7 +91,7 @@ class PipelineHazardsTest {
         return new Consequences(
                 state,
                 Planner.plan(state, changes(documents)),
-                _ -> new Backlog(true, false, 0, 0, 0, Map.of(), Map.of(), 0, 0, Map.of()));
+                _ -> new Backlog(true, false, 0, 0, 0, Map.of(), Map.of(), 0, 0, Map.of(), OpenWork.NONE));
     }
 
     private static void assertRefused(List<Problem> problems, int line, String reason) {

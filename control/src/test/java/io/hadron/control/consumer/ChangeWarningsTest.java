@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.planner.Backlog;
 import io.hadron.core.cluster.planner.Consequences;
+import io.hadron.core.cluster.planner.OpenWork;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.planner.RecoveryLosses;
 import io.hadron.core.cluster.state.MetadataState;
@@ -23,9 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each warning of the guide on changes. */
 class ChangeWarningsTest {
     private static final Backlog BUSY =
-            new Backlog(true, false, 7, 3, 2, Map.of(), Map.of("a", 5L), 0, 0, Map.of());
+            new Backlog(true, false, 7, 3, 2, Map.of(), Map.of("a", 5L), 0, 0, Map.of(), OpenWork.NONE);
     private static final Backlog LOOPING =
-            new Backlog(true, false, 7, 0, 0, Map.of(), Map.of("a", 5L, "b", 6L), 0, 0, Map.of());
+            new Backlog(true, false, 7, 0, 0, Map.of(), Map.of("a", 5L, "b", 6L), 0, 0, Map.of(), OpenWork.NONE);
     private static final String STAGE = "{name: a, outputs: [{name: o, stream: out}]}";
 
     private static String document(String name, String fields) {
@@ -191,7 +192,7 @@ class ChangeWarningsTest {
                     g  | maxDeliveries: 3      | maxDeliveries has no effect without deadLetter
                     """)
     void aWarningEndsWithItsCauseAtTheLevelOfSafeDefaults(String name, String after, String text) {
-        Backlog paused = new Backlog(true, true, 7, 0, 0, Map.of(), Map.of(), 0, 0, Map.of());
+        Backlog paused = new Backlog(true, true, 7, 0, 0, Map.of(), Map.of(), 0, 0, Map.of(), OpenWork.NONE);
         String[] stored = {document("in", ""), document("g", "")};
         ChangeSet change = Schemas.changes(document(name, after));
 
@@ -216,7 +217,7 @@ class ChangeWarningsTest {
                         deletion(
                                 "Pipeline/default/p",
                                 new Backlog(
-                                        false, false, 0, 0, 0, Map.of(), Map.of(), 0, 0, Map.of())))
+                                        false, false, 0, 0, 0, Map.of(), Map.of(), 0, 0, Map.of(), OpenWork.NONE)))
                 .contains("not all partitions answer");
     }
 

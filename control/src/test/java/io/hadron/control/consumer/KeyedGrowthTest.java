@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.planner.Backlog;
 import io.hadron.core.cluster.planner.Consequences;
+import io.hadron.core.cluster.planner.OpenWork;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectRef;
@@ -17,7 +18,7 @@ class KeyedGrowthTest {
     private static final String UNIQUE = "unique: key, stages: [{name: a}]";
     private static final String GROWN = document("Stream", "in", "partitions: 2");
     private static final Backlog BUSY =
-            new Backlog(true, false, 1, 0, 0, Map.of(), Map.of(), 1, 1, Map.of());
+            new Backlog(true, false, 1, 0, 0, Map.of(), Map.of(), 1, 1, Map.of(), OpenWork.NONE);
 
     private static Consequences of(String pipeline, Backlog backlog, String... changes) {
         return of(FeatureLevel.WORKFLOWS, pipeline, backlog, changes);
@@ -48,7 +49,7 @@ class KeyedGrowthTest {
             String pipeline, boolean complete, long keyed, long unread, String reason) {
         var backlog =
                 new Backlog(
-                        complete, false, keyed, 0, 0, Map.of(), Map.of(), keyed, unread, Map.of());
+                        complete, false, keyed, 0, 0, Map.of(), Map.of(), keyed, unread, Map.of(), OpenWork.NONE);
         assertThat(of(pipeline, backlog, GROWN).problems())
                 .hasSize(reason.isEmpty() ? 0 : 1)
                 .allMatch(problem -> problem.message().contains(reason));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.planner.Backlog;
 import io.hadron.core.cluster.planner.Consequences;
+import io.hadron.core.cluster.planner.OpenWork;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.FeatureLevel;
@@ -48,7 +49,7 @@ class SilentLeadersTest {
                         CALLER,
                         CHILD,
                         SAGA);
-        Backlog backlog = new Backlog(answers, false, 0, 0, 0, Map.of(), Map.of(), 0, 0, Map.of());
+        Backlog backlog = new Backlog(answers, false, 0, 0, 0, Map.of(), Map.of(), 0, 0, Map.of(), OpenWork.NONE);
         return new Consequences(state, Planner.plan(state, changes), _ -> backlog).problems();
     }
 

@@ -32,11 +32,7 @@ public record JobStreams(HadronClient client, Document job, Duration timeout) {
      *
      * @param expired the job's {@code keep} has passed, and its results are deleted
      */
-    public record Marks(@Nullable JobListed listed, @Nullable JobEnd end, boolean expired) {
-        public Marks(@Nullable JobListed listed, @Nullable JobEnd end) {
-            this(listed, end, false);
-        }
-    }
+    public record Marks(@Nullable JobListed listed, @Nullable JobEnd end, boolean expired) {}
 
     public Marks marks() {
         JobListed listed = null;
@@ -53,7 +49,7 @@ public record JobStreams(HadronClient client, Document job, Duration timeout) {
                 }
             }
         }
-        return new Marks(listed, end);
+        return new Marks(listed, end, false);
     }
 
     /** Counts the results without reading them, including those that are just being committed. */

@@ -3,6 +3,7 @@ package io.hadron.operations.link;
 import io.hadron.client.admin.Change;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ClusterStatus;
+import io.hadron.client.admin.LeftoverPolicy;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.ClientTools;
@@ -147,8 +148,8 @@ public final class Mirroring {
         changes = changes.withAllowDataLoss(losers);
         Report<ChangeReport> report =
                 dryRun
-                        ? ChangeOperations.plan(call, changes)
-                        : ChangeOperations.apply(call, changes);
+                        ? ChangeOperations.plan(call, changes, LeftoverPolicy.REFUSE)
+                        : ChangeOperations.apply(call, changes, LeftoverPolicy.REFUSE);
         MirrorResult result = new MirrorResult(report.json(), draft.warnings(), draft.omissions());
         Report<MirrorResult> whole =
                 new Report<>(result, report.notes(), report.shortfall(), report.failure())

@@ -32,7 +32,7 @@ class JobStateTest {
         final List<String> tasks = new ArrayList<>();
         final Set<String> workers = new TreeSet<>();
         Phase phase = Phase.NOT_STARTED;
-        Marks marks = new Marks(null, null);
+        Marks marks = new Marks(null, null, false);
 
         void step(Random random) {
             String worker = "w" + random.nextInt(2);
@@ -61,7 +61,7 @@ class JobStateTest {
         void list(int total) {
             if (phase == Phase.NOT_STARTED && !workers.isEmpty()) {
                 tasks.addAll(Collections.nCopies(total, "open"));
-                marks = new Marks(new JobListed(total), null);
+                marks = new Marks(new JobListed(total), null, false);
                 phase = Phase.IN_PROGRESS;
             }
         }
@@ -83,7 +83,8 @@ class JobStateTest {
                                                 JobEnd.done(1, empty),
                                                 JobEnd.failed(1, "x"),
                                                 JobEnd.cancelled(1))
-                                        .get(way));
+                                        .get(way),
+                                false);
                 phase = List.of(Phase.DONE, Phase.ERROR, Phase.CANCELLED).get(way);
                 tasks.replaceAll(task -> task.equals("done") ? task : "open");
             }
@@ -175,7 +176,7 @@ class JobStateTest {
 
     @Test
     void countsOfDifferentMomentsNeverExceedTheTotal() {
-        Marks five = new Marks(new JobListed(5), null);
+        Marks five = new Marks(new JobListed(5), null, false);
         assertThat(JobState.of(five, new Counts(4, 3, 3, true)))
                 .isEqualTo(new JobState(Phase.IN_PROGRESS, 5, 1, 4));
         assertThat(JobState.of(five, new Counts(6, 1, 1, true)))

@@ -47,7 +47,7 @@ class BranchLeftoversTest {
 
     @Test
     void planAndApplyNameTheOldPipeline() {
-        var plan = ChangeOperations.plan(call, commit(2, "fulfilment"));
+        var plan = ChangeOperations.plan(call, commit(2, "fulfilment"), LeftoverPolicy.REFUSE);
 
         assertThat(plan.shortfall()).isEqualTo(FailureKind.CONFLICT);
         assertThat(plan.notes()).singleElement().asString().contains(OLD, "--prune", "--keep");
@@ -82,7 +82,7 @@ class BranchLeftoversTest {
                         .withBranch("main", 2)
                         .withAllowDataLoss(List.of(OLD, "Stream/default/carts"));
 
-        assertThat(ChangeOperations.plan(call, other).notes())
+        assertThat(ChangeOperations.plan(call, other, LeftoverPolicy.REFUSE).notes())
                 .singleElement()
                 .asString()
                 .contains(OLD, "a branch of your own")

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.LeftoverPolicy;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.LocalCall;
@@ -24,7 +25,7 @@ class ChangeOperationsTest {
     void listedDocumentsPlanNoChange() {
         String documents =
                 ObjectOperations.documents(ObjectOperations.list(call, "Stream", "default"));
-        var plan = ChangeOperations.plan(call, ChangeSet.of("all", documents));
+        var plan = ChangeOperations.plan(call, ChangeSet.of("all", documents), LeftoverPolicy.REFUSE);
         assertThat(plan.json().summary().none()).isEqualTo(2);
         assertThat(plan.shortfall()).isNull();
     }
@@ -35,7 +36,7 @@ class ChangeOperationsTest {
                 ChangeOperations.plan(
                         call,
                         ChangeSet.of(
-                                "g", "kind: Group\nmetadata: {name: g}\nspec: {stream: gone}"));
+                                "g", "kind: Group\nmetadata: {name: g}\nspec: {stream: gone}"), LeftoverPolicy.REFUSE);
         assertThat(plan.json().problems()).hasSize(1);
         assertThat(plan.failure()).hasMessage("1 problem: apply would refuse this");
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.LeftoverPolicy;
 import io.hadron.operations.Json;
 import io.hadron.operations.LocalCall;
 import io.hadron.operations.OperationFailure;
@@ -45,7 +46,7 @@ class RoleOperationsTest {
 
     @BeforeAll
     static void apply() {
-        ChangeOperations.apply(CALL, ChangeSet.of("a", DOCUMENTS));
+        ChangeOperations.apply(CALL, ChangeSet.of("a", DOCUMENTS), LeftoverPolicy.REFUSE);
     }
 
     @Test
@@ -61,7 +62,7 @@ class RoleOperationsTest {
     @Test
     void listedRolesCanBeAppliedAndABranchTakesNoBuiltInRole() {
         String all = ObjectOperations.documents(ObjectOperations.list(CALL, "Role", ""));
-        var applied = ChangeOperations.apply(CALL, ChangeSet.of("all", all).withBranch("main", 1));
+        var applied = ChangeOperations.apply(CALL, ChangeSet.of("all", all).withBranch("main", 1), LeftoverPolicy.REFUSE);
         assertThat(applied.json().summary().none()).isEqualTo(4);
         var admin = Json.tree(ObjectOperations.describe(CALL, NAMES.parse("role/admin")));
         assertThat(admin.path("branch").asText()).isEmpty();
@@ -79,13 +80,13 @@ class RoleOperationsTest {
     @Test
     void aPlanWarnsOfEndingSessionsAndOfAQuotaBelowTheUse() {
         String changed = DOCUMENTS.replace("login: true", "login: false").replace("2}}", "1}}");
-        assertThat(ChangeOperations.plan(CALL, ChangeSet.of("a", changed)).json().toString())
+        assertThat(ChangeOperations.plan(CALL, ChangeSet.of("a", changed), LeftoverPolicy.REFUSE).json().toString())
                 .contains("its sessions end", "no partition can be added");
     }
 
     @Test
     void onlyAnUnusedRoleCanBeDeleted() {
-        ChangeOperations.apply(CALL, ChangeSet.of("a", "kind: Role\nmetadata: {name: spare}"));
+        ChangeOperations.apply(CALL, ChangeSet.of("a", "kind: Role\nmetadata: {name: spare}"), LeftoverPolicy.REFUSE);
         delete("Role/spare");
         assertThatThrownBy(() -> delete("Role/spare"))
                 .hasMessageContaining("there is no Role/spare");

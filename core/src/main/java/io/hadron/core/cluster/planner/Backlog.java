@@ -28,32 +28,6 @@ public record Backlog(
         long unread,
         Map<String, Long> calls,
         OpenWork open) {
-    /** Creates a backlog whose instances have no needs. */
-    public Backlog(
-            boolean complete,
-            boolean paused,
-            long unfinished,
-            long delayed,
-            long locked,
-            Map<String, Long> outputs,
-            Map<String, Long> stages,
-            long keyedOpen,
-            long unread,
-            Map<String, Long> calls) {
-        this(
-                complete,
-                paused,
-                unfinished,
-                delayed,
-                locked,
-                outputs,
-                stages,
-                keyedOpen,
-                unread,
-                calls,
-                OpenWork.NONE);
-    }
-
     /** Says what happens to a part of this backlog; empty if that part is known to be empty. */
     Optional<String> warning(long count, String noun, String effect) {
         if (!complete) {

@@ -3,7 +3,6 @@ package io.hadron.core.cluster.planner;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.GroupSpec.DeliveryPolicy;
-import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Ordering;
 import io.hadron.core.model.Owned;
@@ -12,6 +11,7 @@ import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.Spec;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.WorkSpec;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,19 +20,13 @@ import org.jspecify.annotations.Nullable;
  * not overtake a newer one there.
  */
 public final class KeyOrderDefault {
-    /** Finds a stream by its name. */
-    @FunctionalInterface
-    public interface Streams {
-        @Nullable StreamSpec find(QualifiedName name);
-    }
-
     private KeyOrderDefault() {}
 
     /**
      * Returns the spec with its default. A following object has the ordering of its source, and an
      * owned group that of its owner.
      */
-    public static Spec applyTo(ObjectRef ref, Spec spec, Streams streams) {
+    public static Spec applyTo(ObjectRef ref, Spec spec, Function<QualifiedName, @Nullable StreamSpec> streams) {
         if (spec.follows() || Owned.isOwned(ref.name())) {
             return spec;
         }
@@ -42,7 +36,7 @@ public final class KeyOrderDefault {
             case GroupSpec group
                     when group.ordering() == Ordering.NONE
                             && !group.choices().unordered()
-                            && isCompacted(streams, ref, group.stream()) ->
+                            && isCompacted(streams.apply(ref.qualified().sibling(group.stream()))) ->
                     group.with(
                             Ordering.KEY,
                             keyed(group.delivery()),
@@ -51,15 +45,14 @@ public final class KeyOrderDefault {
             case PipelineSpec pipeline
                     when pipeline.ordering() == Ordering.NONE
                             && !pipeline.choices().unordered()
-                            && isCompacted(streams, ref, pipeline.input()) ->
+                            && isCompacted(streams.apply(ref.qualified().sibling(pipeline.input()))) ->
                     pipeline.with(
                             Ordering.KEY, pipeline.start(), pipeline.stages(), pipeline.choices());
             case Spec other -> other;
         };
     }
 
-    private static boolean isCompacted(Streams streams, ObjectRef reader, ObjectName name) {
-        StreamSpec stream = streams.find(reader.qualified().sibling(name));
+    private static boolean isCompacted(@Nullable StreamSpec stream) {
         return stream != null && stream.retention().compact();
     }
 

@@ -123,7 +123,7 @@ record GroupCreation(
                 oldest == null
                         ? configs.newSpec(input, start, defaults.backoff())
                         : like(oldest.spec(), input, start);
-        Map<String, String> labels = new TreeMap<>(Map.of(GroupConfigs.SHARE_LABEL, "share"));
+        Map<String, String> labels = new TreeMap<>(Map.of(ShareGroupNames.CREATED_LABEL, "share"));
         if (!name.equals(share)) {
             labels.put(ShareGroupNames.LABEL, share.name().value());
         }

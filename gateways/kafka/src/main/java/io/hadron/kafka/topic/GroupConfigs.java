@@ -42,9 +42,6 @@ import org.jspecify.annotations.Nullable;
  * @param inherited the node's defaults when the group was created
  */
 public record GroupConfigs(Map<String, String> stored, Map<String, String> inherited) {
-    /** Marks the native groups that Kafka's members have created. */
-    public static final String SHARE_LABEL = ShareGroupNames.CREATED_LABEL;
-
     static final ConfigKeys KEYS = new ConfigKeys(GroupConfig.CONFIG_DEF.configKeys());
 
     static final String SHARE_PREFIX = "share.";
@@ -131,7 +128,7 @@ public record GroupConfigs(Map<String, String> stored, Map<String, String> inher
     }
 
     public static boolean isShareGroup(@Nullable GroupInfo group) {
-        return group != null && group.meta().labels().values().containsKey(SHARE_LABEL);
+        return group != null && group.meta().labels().values().containsKey(ShareGroupNames.CREATED_LABEL);
     }
 
     public static Needs needs(Right right, String group) {
