@@ -197,6 +197,19 @@ public record StageSpec(
             @Nullable RepeatSpec repeat,
             @Nullable CallSpec call,
             @Nullable StartLimit limit) {
+        return copy(outputs, onUnknown, repeat, call, limit);
+    }
+
+    public StageSpec withOnUnknown(OnUnknown next) {
+        return copy(outputs, next, repeat, call, limit);
+    }
+
+    private StageSpec copy(
+            List<Output> outputs,
+            OnUnknown onUnknown,
+            @Nullable RepeatSpec repeat,
+            @Nullable CallSpec call,
+            @Nullable StartLimit limit) {
         return new StageSpec(
                 name,
                 after,
@@ -210,27 +223,6 @@ public record StageSpec(
                 onFailure,
                 uses,
                 onUnknown,
-                within,
-                repeat,
-                call,
-                limit,
-                undoes);
-    }
-
-    public StageSpec withOnUnknown(OnUnknown next) {
-        return new StageSpec(
-                name,
-                after,
-                dependencies,
-                outputs,
-                timeout,
-                maxAttempts,
-                backoff,
-                await,
-                each,
-                onFailure,
-                uses,
-                next,
                 within,
                 repeat,
                 call,

@@ -37,6 +37,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -275,15 +276,7 @@ public final class MetadataState implements MetadataView {
 
     @Override
     public List<GroupInfo> groupsOf(ObjectId stream) {
-        List<GroupInfo> found = new ArrayList<>();
-        for (GroupInfo group :
-                tables.streamGroups.valuesFrom(new Tables.StreamReaderKey(stream, 0))) {
-            if (!group.streamId().equals(stream)) {
-                break;
-            }
-            found.add(group);
-        }
-        return found;
+        return readersOf(stream, tables.streamGroups, GroupInfo::streamId);
     }
 
     @Override
@@ -303,13 +296,17 @@ public final class MetadataState implements MetadataView {
 
     @Override
     public List<PipelineInfo> pipelinesOf(ObjectId stream) {
-        List<PipelineInfo> found = new ArrayList<>();
-        for (PipelineInfo pipeline :
-                tables.streamPipelines.valuesFrom(new Tables.StreamReaderKey(stream, 0))) {
-            if (!pipeline.streamId().equals(stream)) {
+        return readersOf(stream, tables.streamPipelines, PipelineInfo::streamId);
+    }
+
+    private static <T> List<T> readersOf(
+            ObjectId stream, SortedTree<Tables.StreamReaderKey, T> index, Function<T, ObjectId> input) {
+        List<T> found = new ArrayList<>();
+        for (T reader : index.valuesFrom(new Tables.StreamReaderKey(stream, 0))) {
+            if (!input.apply(reader).equals(stream)) {
                 break;
             }
-            found.add(pipeline);
+            found.add(reader);
         }
         return found;
     }

@@ -38,6 +38,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -189,14 +190,6 @@ public record BacklogCollector(
     }
 
     private static Backlog sum(List<ObjectBacklog> parts, int partitions) {
-        Map<String, Long> outputs = new TreeMap<>();
-        Map<String, Long> stages = new TreeMap<>();
-        Map<String, Long> calls = new TreeMap<>();
-        for (ObjectBacklog part : parts) {
-            part.getOutputsMap().forEach((name, count) -> outputs.merge(name, count, Long::sum));
-            part.getStagesMap().forEach((name, count) -> stages.merge(name, count, Long::sum));
-            part.getCallsMap().forEach((name, count) -> calls.merge(name, count, Long::sum));
-        }
         return new Backlog(
                 parts.stream().flatMap(part -> part.getPartitionsList().stream()).distinct().count()
                         >= partitions,
@@ -204,21 +197,17 @@ public record BacklogCollector(
                 parts.stream().mapToLong(ObjectBacklog::getUnfinished).sum(),
                 parts.stream().mapToLong(ObjectBacklog::getDelayed).sum(),
                 parts.stream().mapToLong(ObjectBacklog::getLocked).sum(),
-                outputs,
-                stages,
+                summed(parts, ObjectBacklog::getOutputsMap),
+                summed(parts, ObjectBacklog::getStagesMap),
                 parts.stream().mapToLong(ObjectBacklog::getKeyedOpen).sum(),
                 parts.stream().mapToLong(ObjectBacklog::getUnread).sum(),
-                calls,
+                summed(parts, ObjectBacklog::getCallsMap),
                 openWork(parts));
     }
 
     private static OpenWork openWork(List<ObjectBacklog> parts) {
-        Map<String, Long> callees = new TreeMap<>();
         Map<OpenWork.Result, Long> results = new HashMap<>();
-        Map<String, Long> awaited = new TreeMap<>();
         for (ObjectBacklog part : parts) {
-            part.getCalleesMap().forEach((name, count) -> callees.merge(name, count, Long::sum));
-            part.getAwaitedMap().forEach((type, count) -> awaited.merge(type, count, Long::sum));
             for (NeededResult each : part.getResultsList()) {
                 results.merge(
                         new OpenWork.Result(each.getCallee(), each.getName(), each.getMayLack()),
@@ -227,6 +216,18 @@ public record BacklogCollector(
             }
         }
         return new OpenWork(
-                callees, results, awaited, parts.stream().mapToLong(ObjectBacklog::getOwing).sum());
+                summed(parts, ObjectBacklog::getCalleesMap),
+                results,
+                summed(parts, ObjectBacklog::getAwaitedMap),
+                parts.stream().mapToLong(ObjectBacklog::getOwing).sum());
+    }
+
+    private static Map<String, Long> summed(
+            List<ObjectBacklog> parts, Function<ObjectBacklog, Map<String, Long>> counts) {
+        Map<String, Long> sums = new TreeMap<>();
+        for (ObjectBacklog part : parts) {
+            counts.apply(part).forEach((name, count) -> sums.merge(name, count, Long::sum));
+        }
+        return sums;
     }
 }
