@@ -91,7 +91,9 @@ record ChangeAnswers(
             SchemaRequestParser.Documents documents, List<DesiredObject> objects) {
         DdlResult parsed = documents.parsed();
         return new SchemaRequestParser.Documents(
-                documents.request(), new DdlResult(objects, parsed.problems(), parsed.broken()));
+                documents.request(),
+                new DdlResult(objects, parsed.problems(), parsed.broken()),
+                documents.deletes());
     }
 
     private CheckedSchemaChanges.Sender sender(

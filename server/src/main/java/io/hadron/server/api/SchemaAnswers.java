@@ -95,7 +95,7 @@ final class SchemaAnswers {
         ChangeRequest request = documents.request();
         DdlResult parsed = documents.parsed();
         MetadataView view = metadata.get();
-        ChangeSet changes = SchemaRequestParser.changeSet(request, parsed);
+        ChangeSet changes = SchemaRequestParser.changeSet(documents);
         Plan plan = Planner.plan(view, changes, parsed.broken());
         List<Problem> problems = new ArrayList<>(plan.problems());
         if (plan.isApplicable()) {
@@ -141,7 +141,6 @@ final class SchemaAnswers {
     ChangeResponse apply(
             SchemaRequestParser.Documents documents, CheckedSchemaChanges.Sender sender)
             throws RequestFailure, InterruptedException {
-        ChangeRequest request = documents.request();
         DdlResult parsed = documents.parsed();
         if (!parsed.problems().isEmpty()) {
             throw SchemaWireCodec.rejected(parsed.problems());
@@ -150,7 +149,7 @@ final class SchemaAnswers {
         if (!refused.isEmpty()) {
             throw SchemaWireCodec.rejected(refused);
         }
-        return commit(SchemaRequestParser.changeSet(request, parsed), sender);
+        return commit(SchemaRequestParser.changeSet(documents), sender);
     }
 
     ChangeResponse commit(ChangeSet changes, CheckedSchemaChanges.Sender sender)

@@ -75,7 +75,7 @@ public record LeftoverCheck(FreshMetadata fresh, Guard guard) {
                 || view.branchRevision(request.getBranch()) > request.getRevision()) {
             return List.of();
         }
-        Set<ObjectRef> named = new HashSet<>(SchemaRequestParser.deletes(request));
+        Set<ObjectRef> named = new HashSet<>(documents.deletes());
         documents.parsed().documents().forEach(document -> named.add(document.ref()));
         return view.objects().stream()
                 .filter(object -> isOf(request.getBranch(), object))

@@ -26,15 +26,15 @@ import java.util.TreeSet;
 public final class SchemaRequestParser {
     private SchemaRequestParser() {}
 
-    /** A request with its parsed files. */
-    public record Documents(ChangeRequest request, DdlResult parsed) {
+    /** A request with its parsed files, and the objects that it prunes. */
+    public record Documents(ChangeRequest request, DdlResult parsed, List<ObjectRef> deletes) {
         /** Includes the objects of broken documents, since a plan looks them up too. */
         public Needs needs() {
             List<Needs> needs = new ArrayList<>();
             DocumentDefaults.together(parsed.documents())
                     .forEach(document -> needs.add(new Needs.OfDocument(document)));
             parsed.broken().forEach(ref -> needs.add(Needs.change(ref)));
-            deletes(request).forEach(ref -> needs.add(Needs.deletion(ref)));
+            deletes.forEach(ref -> needs.add(Needs.deletion(ref)));
             if (request.getTakeOver() || !request.getBranch().isEmpty()) {
                 // Both give even an unchanged object a new owner.
                 parsed.documents().forEach(document -> needs.add(Needs.change(document.ref())));
@@ -70,26 +70,18 @@ public final class SchemaRequestParser {
         return refs;
     }
 
-    /** Returns the objects that a request from {@link #documents} prunes. */
-    static List<ObjectRef> deletes(ChangeRequest request) {
-        try {
-            return deletable(request.getDeletesList());
-        } catch (RequestFailure e) {
-            throw new IllegalArgumentException("the request was not checked", e);
-        }
-    }
-
     public static Documents documents(ChangeRequest request) throws RequestFailure {
-        var _ = deletable(request.getDeletesList());
+        List<ObjectRef> deletes = deletable(request.getDeletesList());
         List<SourceFile> files =
                 request.getFilesList().stream()
                         .map(file -> new SourceFile(file.getName(), file.getText()))
                         .toList();
-        return new Documents(request, DdlParser.parse(files, namespace(request.getNamespace())));
+        return new Documents(
+                request, DdlParser.parse(files, namespace(request.getNamespace())), deletes);
     }
 
-    public static ChangeSet changeSet(ChangeRequest request, DdlResult parsed)
-            throws RequestFailure {
+    public static ChangeSet changeSet(Documents documents) throws RequestFailure {
+        ChangeRequest request = documents.request();
         try {
             TreeSet<ObjectRef> allowed = new TreeSet<>();
             request.getAllowDataLossList().forEach(text -> allowed.add(ObjectRef.parse(text)));
@@ -99,8 +91,8 @@ public final class SchemaRequestParser {
                             : new Managed(request.getBranch(), request.getRevision());
             return new ChangeSet(
                     requestId(request.getRequestId()),
-                    parsed.documents(),
-                    deletes(request),
+                    documents.parsed().documents(),
+                    documents.deletes(),
                     new ChangeSet.Options(managed, request.getTakeOver(), allowed, 0));
         } catch (IllegalArgumentException e) {
             throw new RequestFailure(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
