@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a partition that was added to a stream the pause of each group. Each partition stores the
- * pause itself, so the new one asks the first before a group begins, with the messages that
- * pipelines use for the same question. Shard thread only.
+ * Keeps paused groups paused on an added partition. Each partition stores the pause itself, so the
+ * new one asks partition 0 before it starts a group. Pipelines ask with the same messages. Shard
+ * thread only.
  */
 final class AddedGroups {
     private static final long REPEAT_MS = 200;

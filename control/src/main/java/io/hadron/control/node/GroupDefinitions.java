@@ -97,8 +97,7 @@ public final class GroupDefinitions implements GroupDirectory {
     }
 
     /**
-     * The machine takes new settings only with a higher revision. The level that gives groups their
-     * own letters therefore counts as one.
+     * The machine takes new settings only with a higher revision. Feature level 20 changes the settings, so it adds one to the revision.
      */
     private static long revision(MetadataView view, GroupInfo group) {
         boolean raised =

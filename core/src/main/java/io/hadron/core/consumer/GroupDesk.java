@@ -26,7 +26,7 @@ final class GroupDesk {
 
     private final Map<ObjectId, GroupLeader> leaders;
 
-    /** When this leader has paused each group. */
+    /** The start of each pause that this leader has ordered. */
     private final Map<ObjectId, Long> pausedMs = new TreeMap<>();
 
     GroupDesk(Map<ObjectId, GroupLeader> leaders) {

@@ -41,7 +41,7 @@ public final class DurationText {
         return parse(text.matches("[0-9]+") ? text + "s" : text);
     }
 
-    /** Like {@link #parse}, for an option that deletes data: its 7 may mean seconds or days. */
+    /** Like {@link #parse}, for an option that deletes data: a bare 7 may mean seconds or days. */
     public static Duration parseRetention(String text) {
         if (text.matches("[1-9][0-9]{0,17}")) {
             throw new IllegalArgumentException(

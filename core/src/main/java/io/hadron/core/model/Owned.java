@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Their names have the form {@code connector~inbox~17~tasks}. No name of a user has a tilde. The
  * number is the owner's id, so a worker that missed a reset cannot write to the new streams. A
- * group's {@link OwnLetters} are owned too, and are none of these parts.
+ * group's {@link OwnLetters} are owned too, but have no constant here.
  */
 public enum Owned {
     /** A stream of tasks, and its group. */

@@ -100,7 +100,7 @@ public record Retention(
         return compactWithin == null ? tombstoneTime : compactWithin;
     }
 
-    /** Whether the limits of {@code next} may delete records that are kept now. */
+    /** Tells whether the limits of {@code next} may delete records that are kept now. */
     public boolean losesDataWhenChangedTo(Retention next) {
         return isShorter(time, next.time)
                 || isShorter(size, next.size)

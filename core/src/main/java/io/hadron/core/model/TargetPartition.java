@@ -2,7 +2,7 @@ package io.hadron.core.model;
 
 /** A partition to which the broker writes dead letters or outputs, as an idempotent producer. */
 public record TargetPartition(ObjectId stream, int partition) {
-    /** No stream has this id, so what is sent here is dropped. */
+    /** No stream has this id, so records for this target are dropped. */
     public static final TargetPartition NOWHERE =
             new TargetPartition(new ObjectId(Long.MAX_VALUE), 0);
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** What a pipeline does with repeats, ended instances and pauses if its document says nothing. */
+/** Tests a pipeline's defaults for repeats, ended instances and pauses. */
 class PipelineDefaultsTest extends LocalTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Event ORDER = Event.ofType("made", "{}").key("k").source("/shop").id("1");

@@ -101,7 +101,7 @@ final class ChangedDefaults {
         return List.copyOf(changes);
     }
 
-    /** An apply gives all its objects its revision, so the last one lacked those with an older. */
+    /** An object with an older revision than its branch was missing from the last apply. */
     private static List<BehaviourChange> ofBranches(List<ObjectInfo> objects) {
         Map<String, Long> newest = new HashMap<>();
         objects.forEach(info -> newest.merge(info.branch(), info.branchRevision(), Long::max));

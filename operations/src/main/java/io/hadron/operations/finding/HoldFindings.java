@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The rules for consumers that are in the way of retention. A pause is no excuse here. */
+/** The rules for consumers that are in the way of retention. Paused ones count too. */
 public final class HoldFindings {
     private static final Set<String> CONCERNED = Set.of("Stream", "Group", "Pipeline", "Connector");
 

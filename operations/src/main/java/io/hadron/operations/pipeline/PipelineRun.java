@@ -58,7 +58,7 @@ public final class PipelineRun {
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration PLACING = Duration.ofSeconds(10);
 
-    /** The newest instances among which the first one of a repeated id is sought. */
+    /** The number of newest instances that are searched for a repeated id. */
     private static final int SEARCHED = 200;
 
     /** A start without a wait gives the pipeline this long to tell whether its id is known. */
@@ -144,7 +144,7 @@ public final class PipelineRun {
         }
     }
 
-    /** Answers for an event without an instance, with that of the event which it repeats. */
+    /** Answers a repeated event with the instance of its original. */
     private Report<RunResult> followFirst(String id, Trigger trigger, Duration wait) {
         List<InstanceInfo> same =
                 mayBeRepeat(trigger)
@@ -153,7 +153,7 @@ public final class PipelineRun {
                                 .filter(info -> Objects.equals(info.event().id(), trigger.id()))
                                 .toList()
                         : List.of();
-        // An instance does not tell its source, so of several none is known to be the first.
+        // Instances do not show their source, so several matches are ambiguous.
         if (same.size() != 1) {
             OperationFailure none = withoutInstance(id, trigger);
             Report<RunResult> report = Report.of(RunResult.withoutInstance(name, id, NONE));

@@ -5,7 +5,7 @@ package io.hadron.client.internal.admin;
  *
  * @param holder such as {@code Group/shop/billing}
  * @param stream with its namespace
- * @param held at least so many records stay beyond {@code retention.time}
+ * @param held a lower bound for the records that it keeps beyond {@code retention.time}
  * @param lost records that it had not finished; 0 unless {@code retention.size} has overtaken it
  *     lately
  * @param following it takes its progress from the source of a mirror

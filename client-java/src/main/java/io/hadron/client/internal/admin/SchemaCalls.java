@@ -58,7 +58,7 @@ final class SchemaCalls {
                         ChangeResponse.parser()));
     }
 
-    /** Names each deletion, so that it is authorized and audited, and the same in a repetition. */
+    /** Names each deletion, so that the node authorizes and audits it. A retry deletes no more. */
     private ChangeRequest pruning(ChangeRequest request) {
         ChangeResponse plan = calls.call(Method.PLAN, request, ChangeResponse.parser());
         if (!plan.hasLeftovers()) {

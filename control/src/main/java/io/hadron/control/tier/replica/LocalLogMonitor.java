@@ -210,7 +210,7 @@ final class LocalLogMonitor {
                 || (row.hasPacks() && row.oldestMs() < packs.keptFromMs() && mayFree(row, packs));
     }
 
-    /** Only a catalog tells whether a hold begins in the oldest pack, so a leader looks once. */
+    /** Wakes a leader once for each hold: only the catalog shows if the oldest pack is held. */
     private boolean mayFree(TierRow row, PackRetention packs) {
         if (packs.neededFrom() >= row.tierEnd()) {
             return true;

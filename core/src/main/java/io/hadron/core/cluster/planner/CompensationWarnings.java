@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the ways in which a pipeline leaves work without its undoing. Its stages must fit together.
- * A way is harmful if the instance ends. One that parks it is not, since an operator sees that.
+ * A warning is harmful if the instance ends, and not if it is parked, which an operator sees.
  */
 final class CompensationWarnings {
     private static final int MOST = 20;
@@ -261,7 +261,8 @@ final class CompensationWarnings {
     }
 
     /**
-     * Tells whether a stage says for this failure, and not for the guarded ones, that all stands.
+     * Tells whether the work is meant to stand: a handler of this failure has {@code undoes: []},
+     * and handles none of the guarded stages.
      */
     private boolean isMeant(Rehearsal run, Node failure, BitSet guarded) {
         return handlers(run, failure)
@@ -309,7 +310,7 @@ final class CompensationWarnings {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** A stage that says or gets nothing of earlier work may be a reminder, which work follows. */
+    /** A handler without inputs and {@code undoes} may be a reminder, followed by ordinary work. */
     private void checkCancellable(Node node) {
         if (node.isHandler() || !node.recovering()) {
             return;

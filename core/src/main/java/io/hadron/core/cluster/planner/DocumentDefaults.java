@@ -68,8 +68,8 @@ public final class DocumentDefaults {
     }
 
     /**
-     * Returns the documents with the meaning that they give each other: {@code deadLetter: none}
-     * names a stream among them.
+     * Resolves the documents without a cluster: {@code deadLetter: none} names a stream if they
+     * define one of that name.
      */
     public static List<DesiredObject> together(List<DesiredObject> documents) {
         DocumentDefaults defaults = new DocumentDefaults(MetadataState.genesis(), true, documents);
@@ -84,7 +84,7 @@ public final class DocumentDefaults {
         };
     }
 
-    /** A stream named {@code none} keeps its dead letters: the word once had no other meaning. */
+    /** A stream named {@code none} wins over the keyword, which is newer than such streams. */
     private GroupSpec storable(QualifiedName name, GroupSpec group) {
         GroupChoices written = group.choices();
         boolean unordered = storesChoices && written.unordered();

@@ -140,7 +140,7 @@ public final class DocumentLevels {
         return stream.wasCompacted() ? "spec.wasCompacted" : "";
     }
 
-    /** Stops a sender that has skipped {@link DocumentDefaults}. Plans never meet this need. */
+    /** Stops a sender that has skipped {@link DocumentDefaults}. The planner never skips them. */
     private void addWrittenDefault() {
         add("spec", "a written default", FeatureLevel.SAFE_DEFAULTS);
     }

@@ -186,7 +186,7 @@ final class OpenInstanceRules {
 
     private void checkRemoval(PlannedChange change, PipelineInfo pipeline) {
         refuseIfCalled(new Conflict(change, "may still call it"), pipeline);
-        // Nobody can cancel the instances of a lost partition, whose stream is then deleted.
+        // Deleting the input too lifts the check: a lost partition's instances cannot be cancelled.
         boolean inputStays =
                 !isRemoved(ObjectRef.stream(pipeline.name().sibling(pipeline.spec().input())));
         checkChildren(change, pipeline, inputStays);

@@ -85,8 +85,8 @@ public record BacklogCollector(
     }
 
     /**
-     * Nothing goes on where a log has lost records. The way out is to delete the pipelines there,
-     * which a missing answer would refuse.
+     * A partition whose log has lost records reports empty backlogs. Its pipelines are stuck, and
+     * without an answer they could not be deleted.
      */
     private List<ObjectBacklog> backlog(ConsumerController consumers, ControlGroup partition) {
         MetadataView view = metadata.get();

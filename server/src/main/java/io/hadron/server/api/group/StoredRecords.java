@@ -77,7 +77,7 @@ public final class StoredRecords {
                 .build();
     }
 
-    /** Asks all nodes, and asks again for a moment while an answer is open. */
+    /** Asks all nodes, and repeats that for a moment while a partition has not answered. */
     public static StoredRecords ask(
             BacklogCollector nodes, MetadataView view, Collection<StreamInfo> streams)
             throws InterruptedException {

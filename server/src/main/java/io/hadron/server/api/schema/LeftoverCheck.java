@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 public record LeftoverCheck(FreshMetadata fresh, Guard guard) {
     private static final int MOST_NAMED = 50;
 
-    /** Adds to a plan the problems that the leftovers are, and those that pruning deletes. */
+    /** Adds to a plan the refusal of its leftovers, and the objects that pruning would delete. */
     public ChangeResponse addTo(ChangeResponse plan, SchemaRequestParser.Documents documents)
             throws RequestFailure, InterruptedException {
         if (!isAsked(documents.request())) {

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Creates an owned stream when a client first asks for its leaders: one that the workers share, or
- * that for the letters of a group that is being restored. Blocks.
+ * Creates a stream that the workers share, or the dead-letter stream of a restored group, when a
+ * client first asks for its leaders. Blocks.
  */
 record WorkerStreamCreator(
         Supplier<MetadataView> metadata,

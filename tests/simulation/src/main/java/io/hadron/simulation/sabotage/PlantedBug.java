@@ -365,7 +365,7 @@ public enum PlantedBug {
         return name().startsWith("LEDGER_");
     }
 
-    /** Whether the bug shows only in a shop whose documents have no safety options. */
+    /** Tells whether the bug shows only in a shop whose documents have no safety options. */
     public boolean needsDefaults() {
         return name().startsWith("LEDGER_DEFAULT");
     }
