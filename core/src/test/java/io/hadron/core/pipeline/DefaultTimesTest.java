@@ -115,19 +115,23 @@ class DefaultTimesTest {
     }
 
     @Test
-    void aDeadLetterAndAFailedChildStayWhileLaterInstancesGo() {
+    void aDeadLetterAndAChildOfUnknownOutcomeStayWhileLaterInstancesGo() {
         retain(Duration.ofDays(1));
         rig.trigger(1);
         rig.reject(rig.task("a"));
         rig.call();
         rig.give(Order.CANCEL, 1, "");
         rig.call();
+        rig.lose("a", 1);
+        rig.give(Order.CANCEL, 2, "");
+        rig.call();
         rig.run("a", 1);
         finishOne();
 
         assertThat(after(2 * DAY_MS))
                 .containsExactly(InstancePhase.DEAD_LETTERED, InstancePhase.CANCELLED);
-        assertThat(rig.machine.nextDeadlineMs()).isEqualTo(Long.MAX_VALUE);
+        assertThat(rig.instance(2).phase()).isEqualTo(InstancePhase.CANCELLED);
+        assertThat(rig.machine.nextDeadlineMs()).isGreaterThanOrEqualTo(rig.now + DAY_MS);
         rig.expect(0, "DEAD_LETTERED: PENDING");
 
         rig.give(Order.REDRIVE, 0, "");

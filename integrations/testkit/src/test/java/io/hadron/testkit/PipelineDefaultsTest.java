@@ -128,6 +128,43 @@ class PipelineDefaultsTest extends LocalTest {
     }
 
     @Test
+    void aCompensatedChildGoesToo() {
+        hadron.applyYaml(
+                """
+                {kind: Stream, metadata: {name: brief}, spec: {retention: {time: 2h}}}
+                ---
+                {kind: Pipeline, metadata: {name: p}, spec: {input: in, stages: [{name: pay, call: c}]}}
+                ---
+                kind: Pipeline
+                metadata: {name: c}
+                spec:
+                  input: brief
+                  triggers: [never]
+                  stages:
+                    - {name: charge, outputs: [{name: o}]}
+                    - {name: ship, after: [charge]}
+                    - {name: refund, onFailure: [ship], dependencies: [charge.o], undoes: [charge]}
+                """);
+        List<String> charges = new CopyOnWriteArrayList<>();
+        hadron.stage("c", "charge").handle(task -> {
+            charges.add(task.idempotencyKey());
+            return output("paid");
+        });
+        hadron.stage("c", "ship").handle(_ -> StageOutcome.reject("closed"));
+        hadron.stage("c", "refund").handle(_ -> StageOutcome.done());
+        String id = publish("k", "private");
+        hadron.advance(HOUR);
+        assertThat(admin.instances("c", InstanceFilter.ALL)).hasSize(1);
+
+        hadron.advance(HOUR.multipliedBy(2));
+        assertThat(admin.instances("c", InstanceFilter.ALL)).isEmpty();
+
+        admin.retry("p", id);
+        hadron.advance(HOUR);
+        assertThat(charges).as("the caller knows of the refund").hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
     void neitherAMissingWorkerNorAPauseUsesUpTheTimeForLater() {
         pipeline("stages: [{name: a, retry: {maxAttempts: 1, within: 1h}}]");
         String id = publish("k", "v");

@@ -31,7 +31,7 @@ final class HistoryExpiry {
     private final MachineClock clock;
     private final Map<ObjectId, Long> lastMs = new TreeMap<>();
 
-    /** No finished instance has ended before this time. It saves a search in each turn. */
+    /** No instance that can expire has ended before this time. It saves a search in each turn. */
     private final Map<ObjectId, Long> oldestMs = new TreeMap<>();
 
     /** The default of {@code historyTime}; 0 = there is none. */
@@ -69,17 +69,16 @@ final class HistoryExpiry {
     }
 
     private void expireFinished(PartitionPipeline pipeline, long endedByMs) {
-        if (oldestFinishedMs(pipeline) <= endedByMs) {
+        if (pipeline.instances.expiredBy(endedByMs).findAny().isPresent()) {
             record.decide(new PipelineEntry.HistoryAged(pipeline.id, endedByMs));
         }
-        oldestMs.put(pipeline.id, oldestFinishedMs(pipeline));
-    }
-
-    private long oldestFinishedMs(PartitionPipeline pipeline) {
-        return pipeline.instances
-                .finished()
-                .mapToLong(PipelineInstance::timeMs)
-                .reduce(clock.nowMs(), Math::min);
+        oldestMs.put(
+                pipeline.id,
+                pipeline.instances
+                        .finished()
+                        .mapToLong(PipelineInstance::timeMs)
+                        .filter(endedMs -> endedMs > endedByMs)
+                        .reduce(clock.nowMs(), Math::min));
     }
 
     /** Returns the machine's time of the next expiry, or {@link Long#MAX_VALUE}. */

@@ -165,6 +165,16 @@ record EndReporter(PartitionPipeline pipeline) {
         add(child.offset, child.hops, answer, blobs);
     }
 
+    /** Tells whether an ended child has failed without telling its caller which work stands. */
+    static boolean leavesDoubt(PipelineInstance ended) {
+        if (ended.phase == InstancePhase.DONE || ended.caller() == null) {
+            return false;
+        }
+        PipelineInstance child = PackedInstance.readable(ended);
+        return child.tasks().stream().anyMatch(EndReporter::isUndecided)
+                || new UndoneWork(child).renewals().isUnknown();
+    }
+
     /** Tells whether the end of an instance has cut off a task that may have had its effect. */
     private static boolean isUndecided(StageRun task) {
         return !task.state.isEnded()

@@ -20,8 +20,7 @@ record HistoryApplier(PartitionPipeline pipeline) {
 
     /** See {@code PipelineEntry.HistoryAged}. */
     void aged(long endedByMs) {
-        for (PipelineInstance old :
-                pipeline.instances.finished().filter(each -> each.timeMs <= endedByMs).toList()) {
+        for (PipelineInstance old : pipeline.instances.expiredBy(endedByMs).toList()) {
             purge(old);
             pipeline.instances.remove(old);
             release(old);

@@ -75,7 +75,7 @@ public final class InstanceTable {
     private final InstanceSpiller spiller;
     private int behindKey;
 
-    /** The instances of the history that {@link PipelineInstance#mayGoOn}. */
+    /** The number of dead-lettered instances in the history. A redrive needs them. */
     private int unfinished;
 
     private @Nullable EventIdentity lastOrigin;
@@ -100,7 +100,12 @@ public final class InstanceTable {
 
     /** Returns the instances of the history whose work is over. */
     public Stream<PipelineInstance> finished() {
-        return history.stream().filter(ended -> !ended.mayGoOn());
+        return history.stream().filter(ended -> ended.phase != InstancePhase.DEAD_LETTERED);
+    }
+
+    /** Returns the finished instances that ended by a time, and that no operator needs. */
+    public Stream<PipelineInstance> expiredBy(long endedByMs) {
+        return finished().filter(old -> old.timeMs <= endedByMs && !EndReporter.leavesDoubt(old));
     }
 
     public boolean hasFinished() {
@@ -369,7 +374,7 @@ public final class InstanceTable {
             case WAITING -> waiting--;
             case DONE, COMPENSATED, CANCELLED, DEAD_LETTERED -> {
                 history.remove(instance);
-                unfinished -= instance.mayGoOn() ? 1 : 0;
+                unfinished -= instance.phase == InstancePhase.DEAD_LETTERED ? 1 : 0;
                 letters.remove(instance);
                 historyBytes -= instance.storedBytes();
                 historyHeapBytes -= instance.heapBytes();
@@ -395,7 +400,7 @@ public final class InstanceTable {
             case WAITING -> waiting++;
             case DONE, COMPENSATED, CANCELLED, DEAD_LETTERED -> {
                 history.add(instance);
-                unfinished += instance.mayGoOn() ? 1 : 0;
+                unfinished += instance.phase == InstancePhase.DEAD_LETTERED ? 1 : 0;
                 if (instance.phase == InstancePhase.DEAD_LETTERED && instance.flow != null) {
                     letters.add(instance);
                 }

@@ -337,15 +337,6 @@ public final class PipelineInstance {
                 && mayBeUndone();
     }
 
-    /**
-     * Tells whether an ended instance may be needed again: for the redrive of its letter, or by a
-     * caller that has not got its results.
-     */
-    boolean mayGoOn() {
-        return phase == InstancePhase.DEAD_LETTERED
-                || (phase != InstancePhase.DONE && caller() != null);
-    }
-
     /** Tells whether the instance has begun, and has something that a cancellation must undo. */
     public boolean canCompensate() {
         return flow != null
