@@ -188,15 +188,22 @@ public final class LocalHadron implements HadronClient {
     }
 
     /**
-     * Returns the records of a group's dead-letter stream, after {@link #settle}. Without {@code
-     * deadLetter}, these are the messages that the group has given up.
+     * Returns the dead letters of a group, after {@link #settle}. The letters of other groups and
+     * of pipelines on the same stream are left out.
      */
     public List<Message> deadLetters(String group) {
         settle();
         GroupInfo info = client.admin().group(group);
-        return info.deadLetter().isEmpty()
-                ? List.of()
-                : outputs(info.namespace() + "/" + info.deadLetter());
+        if (info.deadLetter().isEmpty()) {
+            return List.of();
+        }
+        String prefix = info.namespace() + "/";
+        return outputs(prefix + info.deadLetter()).stream()
+                .filter(letter -> {
+                    String owner = letter.header("hadron-dl-group");
+                    return info.name().equals(owner) || (prefix + info.name()).equals(owner);
+                })
+                .toList();
     }
 
     /** Returns the broker's time. */

@@ -182,6 +182,25 @@ class PipelineDefaultsTest extends LocalTest {
     }
 
     @Test
+    void theLettersOfAGroupAreOnlyItsOwnOnASharedStream() {
+        pipeline("deadLetter: letters, stages: [{name: a}]");
+        work("a", _ -> StageOutcome.reject("no"));
+        for (String group : List.of("billing", "mailing")) {
+            hadron.applyYaml(
+                    "{kind: Group, metadata: {name: %s}, spec: {stream: in, deadLetter: letters}}"
+                            .formatted(group));
+            hadron.subscription("in").group(group).handle(_ -> Outcome.reject(group));
+        }
+        publish("k", "v");
+        hadron.advance(HOUR);
+
+        assertThat(values("letters")).hasSize(3);
+        assertThat(hadron.deadLetters("billing"))
+                .map(letter -> letter.header("hadron-dl-reason"))
+                .containsExactly("billing");
+    }
+
+    @Test
     void aPauseOfAGroupDoesNotUseUpThatTimeEither() {
         hadron.applyYaml(
                 "{kind: Group, metadata: {name: g}, spec: {stream: in, maxDeliveries: 1, laterWithin: 1h, deadLetter: letters}}");
