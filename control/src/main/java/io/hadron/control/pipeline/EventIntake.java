@@ -7,11 +7,7 @@ import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.StartContext;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.proto.batch.RecordView;
-import io.hadron.proto.batch.ReservedHeaders;
-import io.hadron.proto.batch.UnwrappedRecord;
 import io.hadron.proto.batch.WorkIds;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,12 +25,6 @@ final class EventIntake {
 
     /** A held event is read again after this time: it may be deleted, or match no longer. */
     private static final long RECHECK_MS = 10_000;
-
-    /** The variant of all work ids but those that stand for a published record. */
-    private static final int HASHED_VARIANT = 2;
-
-    /** The bits of an id that its type changes. The lowest one stays set, since 0 is no id. */
-    private static final long TYPE_BITS = 0xFFFF_FFFF_FFFEL;
 
     private final PipelineWriter writer;
     private LargePayloads.@Nullable Lease lease;
@@ -80,82 +70,26 @@ final class EventIntake {
 
     /** Adds what the instance of a trigger needs. */
     Events.Found trigger(Events.Found copy, RecordView record, PipelineView view) {
-        Events.Found event =
-                view.graph().rules().hasSafeDefaults() && view.pipeline.dedupeMs() > 0
-                        ? withId(copy, record, view)
-                        : copy;
+        UUID work = WorkIds.read(record);
+        InputEvent event = TriggerIdentity.addTo(copy.event(), record, work, view);
         long tenant = Events.tenant(record, view.graph().spec().tenants());
-        return identified(
-                tenant == 0
-                        ? event
-                        : new Events.Found(
-                                event.event()
-                                        .with(
-                                                new StartContext(
-                                                        tenant, null, false, KeyRenewals.NONE)),
-                                event.bytes()),
-                record);
+        if (tenant != 0) {
+            event = event.with(new StartContext(tenant, null, false, KeyRenewals.NONE));
+        }
+        return new Events.Found(withOrigin(event, work), copy.bytes());
     }
 
-    /** Adds the hashes by which the pipeline knows a repeat. */
-    private static Events.Found withId(Events.Found copy, RecordView record, PipelineView view) {
-        // A pipeline without triggers gets a structured CloudEvent as it is stored.
-        RecordView named = record instanceof UnwrappedRecord ? record : UnwrappedRecord.of(record);
-        ByteBuffer given = named.header(ReservedHeaders.ID);
-        if (given == null || !given.hasRemaining()) {
-            return copy;
-        }
-        InputEvent hashes = copy.event().id() != 0 ? copy.event() : Events.keyOf(record);
-        long id = hashes.id() != 0 ? hashes.id() : Events.id(named);
-        // With unique, ids are stored from earlier levels on, and handlers set them on purpose.
-        boolean unique = view.graph().spec().unique();
-        String type = Events.text(named, ReservedHeaders.TYPE);
-        if (type != null && !unique) {
-            // Independent senders share a default source, and a true repeat has the same type.
-            id ^= Events.hash(type.getBytes(StandardCharsets.UTF_8)) & TYPE_BITS;
-        }
-        String letter = letterOf(record, view.name());
-        String name = letter != null || unique ? letter : outputOf(record);
-        if (name != null) {
-            id ^= Events.hash(name.getBytes(StandardCharsets.UTF_8));
-        }
-        return new Events.Found(copy.event().withId(id, hashes.keyCheck()), copy.bytes());
+    /** Adds what the instance of a call needs. */
+    Events.Found call(Events.Found copy, RecordView record) {
+        return new Events.Found(withOrigin(copy.event(), WorkIds.read(record)), copy.bytes());
     }
 
-    /**
-     * Names the dead letter that a record is, or that an operator has sent back to its own
-     * pipeline; otherwise null. Such a record has the id of its event, but does not repeat it.
-     */
-    private static @Nullable String letterOf(RecordView record, String pipeline) {
-        if (record.header("hadron-dl-offset") != null) {
-            UUID failure = WorkIds.read(record);
-            return failure == null ? null : failure.toString();
-        }
-        String letter = Events.text(record, ReservedHeaders.REDRIVEN_FROM);
-        String maker = letter == null ? null : Events.text(record, ReservedHeaders.INSTANCE);
-        return maker != null && maker.startsWith(pipeline + "/") ? letter : null;
-    }
-
-    /**
-     * Names the output of an instance that a record is; otherwise null. Its handler may have given
-     * all outputs the id of its own event.
-     */
-    private static @Nullable String outputOf(RecordView record) {
-        UUID work = record.header(ReservedHeaders.INSTANCE) == null ? null : WorkIds.read(record);
-        // A redriven letter names an instance too, but stands for its event.
-        return work == null || work.variant() != HASHED_VARIANT ? null : work.toString();
-    }
-
-    Events.Found identified(Events.Found event, RecordView record) {
+    private InputEvent withOrigin(InputEvent event, @Nullable UUID work) {
         long origin =
                 writer.metadata().featureLevel() < FeatureLevel.SURVIVAL
                         ? 0
-                        : writer.partition.log().origins().at(record.offset());
-        return origin == 0
-                ? event
-                : new Events.Found(
-                        event.event().with(new EventIdentity(origin, WorkIds.read(record))),
-                        event.bytes());
+                        : writer.partition.log().origins().at(event.offset());
+        return origin == 0 ? event : event.with(new EventIdentity(origin, work));
     }
 
     /** This node may not have heard of the level yet, or a link has brought the call. */

@@ -181,7 +181,8 @@ final class Events {
         return ByteBuffer.wrap(sha.digest()).getLong() | 1;
     }
 
-    private static long check(byte @Nullable [] key) {
+    /** See {@link InputEvent#keyCheck}. */
+    static long check(byte @Nullable [] key) {
         return key == null ? 0 : ByteBuffer.wrap(SHA.get().digest(key)).getLong();
     }
 

@@ -425,7 +425,7 @@ final class StartPump implements InputReader.Receiver {
         }
         noteType(record, view);
         if (call.starts()) {
-            found.add(reader.intake.identified(call.event(record, view), record));
+            found.add(reader.intake.call(call.event(record, view), record));
         } else {
             awaited.add(new Signal(record.offset(), call.input(id, record, true)));
         }
