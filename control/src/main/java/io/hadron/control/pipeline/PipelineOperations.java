@@ -274,16 +274,18 @@ public final class PipelineOperations {
             return;
         }
         int item = request.hasIndex() ? request.getIndex() : PipelineEntry.Ref.NO_ITEM;
+        InstanceKeyReader keys =
+                new InstanceKeyReader(
+                        writer,
+                        outputs,
+                        all -> writer.shard.execute(() -> give(request, all, who, reply)));
         serve(
                 request.getAt(),
                 reply,
-                (id, _) -> {
-                    InstanceKeyReader keys = new InstanceKeyReader(writer, outputs);
-                    keys.add(
-                            writer.view.parked(id, request.getOffset(), request.getStage(), item),
-                            outputs.size());
-                    keys.read(all -> writer.shard.execute(() -> give(request, all, who, reply)));
-                });
+                (id, _) ->
+                        keys.read(
+                                List.of(request.getResult()),
+                                _ -> writer.view.parked(id, request.getOffset(), request.getStage(), item)));
     }
 
     private void give(

@@ -48,7 +48,7 @@ final class ReportQueue {
             bytes += output.bytes().remaining();
             large |= output.isLarge();
         }
-        if (large || (waiting.isEmpty() && (outputs.isEmpty() || !writer.view.hasSafeDefaults()))) {
+        if (large || (waiting.isEmpty() && outputs.isEmpty())) {
             take.accept(outputs);
             return true;
         }
@@ -78,13 +78,12 @@ final class ReportQueue {
                 });
     }
 
-    /** See {@link InstanceKeyReader#read}. */
+    /** See {@link InstanceKeyReader}. */
     void readKeys(
             TaskReportRequest header,
             List<ReportedOutput> outputs,
             Consumer<List<ReportedOutput>> then) {
-        InstanceKeyReader keys = new InstanceKeyReader(writer, outputs);
-        keys.addAll(worker, header);
-        keys.read(then);
+        new InstanceKeyReader(writer, outputs, then)
+                .read(header.getReportsList(), report -> worker.task(report.getToken()));
     }
 }

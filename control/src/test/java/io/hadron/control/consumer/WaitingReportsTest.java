@@ -34,7 +34,7 @@ class WaitingReportsTest {
                     Schemas.document(
                             "Pipeline",
                             "p",
-                            "input: orders, start: first, stages: [{name: a, outputs: [{name: o}]}]"));
+                            "input: orders, start: first, returns: [a.o], stages: [{name: a, outputs: [{name: o}]}]"));
     private static final ObjectId ID = SCHEMA.pipelines().iterator().next().id();
 
     private final PartitionBench bench = new PartitionBench(new MemoryDisk(), 1, SCHEMA, 1 << 20);

@@ -52,6 +52,15 @@ class OutputKeysTest extends LocalTest {
         assertThat(seen).containsExactly("order-1");
     }
 
+    /** The key is too long to be inherited, so a look-up would park the stage. */
+    @Test
+    void aPipelineThatPublishesNothingLooksUpNoKey() {
+        pipeline("stages: [{name: a, outputs: [{name: o}]}]");
+        work("a", _ -> output("v"));
+
+        assertThat(state(publish("k".repeat((256 << 10) + 1), "v"))).isEqualTo("DONE");
+    }
+
     @Test
     void anOutputEndsTheWaitOfItsOrder() {
         pipeline(

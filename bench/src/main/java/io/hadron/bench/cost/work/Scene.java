@@ -34,6 +34,7 @@ public final class Scene {
                     "Pipeline",
                     "input: "
                             + name
+                            + (unit == Unit.TRIGGER ? ", returns: [only.out]" : "")
                             + ", start: first, stages: [{name: only, outputs: [{name: out}]}]");
         } else if (unit == Unit.ROUND) {
             create(

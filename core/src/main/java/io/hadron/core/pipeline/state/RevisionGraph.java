@@ -54,6 +54,9 @@ public final class RevisionGraph {
     public final WorkflowGraph flow;
     public final InstanceHeapSizes sizes;
 
+    /** Outputs may leave their instance: to a stream, to a child, or as its result. */
+    public final boolean publishes;
+
     private final List<StageSpec> limited;
 
     /** The open and ended instances of this revision. */
@@ -91,6 +94,10 @@ public final class RevisionGraph {
         this.limited = spec.stages().stream().filter(stage -> stage.limit() != null).toList();
         this.flow = new WorkflowGraph(spec, predecessors);
         this.sizes = InstanceHeapSizes.of(spec);
+        this.publishes =
+                !spec.end().returns().isEmpty()
+                        || !spec.callees().isEmpty()
+                        || spec.stages().stream().anyMatch(stage -> !stage.streams().isEmpty());
     }
 
     private void keep(StageSpec.Dependency needed) {

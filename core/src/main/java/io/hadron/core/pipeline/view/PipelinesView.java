@@ -33,10 +33,17 @@ public final class PipelinesView {
     private final WorkerTable workerTable;
 
     /** A task that is live, with its stage as its revision declares it. */
-    public record Held(Ref ref, StageSpec spec, PayloadRef event, long keyHash, boolean workflow) {
+    public record Held(
+            Ref ref,
+            RevisionGraph graph,
+            StageSpec spec,
+            PayloadRef event,
+            long keyHash,
+            boolean workflow) {
         public Held(Ref ref, StageRun run) {
             this(
                     ref,
+                    run.instance.graph(),
                     run.spec(),
                     run.instance.root(),
                     run.instance.keyHash,
@@ -117,14 +124,6 @@ public final class PipelinesView {
                         state.require(ref.pipeline())
                                 .readTask(ref.offset(), held.spec().name(), ref.item())),
                 pieces);
-    }
-
-    /** Returns the revision of a task's instance; the newest one if the task is gone. */
-    public RevisionGraph graphOf(Held held) {
-        Ref ref = held.ref();
-        PartitionPipeline pipeline = state.require(ref.pipeline());
-        StageRun run = pipeline.readTask(ref.offset(), held.spec().name(), ref.item());
-        return run == null ? pipeline.graph() : run.instance.graph();
     }
 
     /** Returns a parked task that takes a worker, or null. */
