@@ -9,7 +9,6 @@ import io.hadron.control.shard.MachineDeadline;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.FeatureLevel;
-import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.SchemaObject;
@@ -18,12 +17,9 @@ import io.hadron.core.model.StartPosition;
 import io.hadron.core.model.TargetPartition;
 import io.hadron.core.pipeline.PipelineMachine;
 import io.hadron.core.pipeline.decide.AssignedTask;
-import io.hadron.core.pipeline.decide.ConnectedWorker;
 import io.hadron.core.pipeline.decide.PipelineEffect;
 import io.hadron.core.pipeline.decide.PipelineInput;
-import io.hadron.core.pipeline.decide.PipelineOutcome;
 import io.hadron.core.pipeline.model.PipelineRules;
-import io.hadron.core.pipeline.state.RevisionGraph;
 import io.hadron.core.pipeline.view.PipelineView;
 import io.hadron.core.pipeline.view.PipelinesView;
 import io.hadron.proto.ErrorCode;
@@ -36,12 +32,8 @@ import io.hadron.proto.wire.TaskReportRequest;
 import io.hadron.proto.wire.TaskReportResponse;
 import io.hadron.proto.wire.peer.EventMessage;
 import io.hadron.proto.wire.peer.LimitMessage;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -58,6 +50,7 @@ public final class PipelineTerm {
     private final PipelineMachine machine;
     private final ReadablePartition partition;
     private final TaskReports reports;
+    private final WorkerChannels workers;
     private final OutputSender outputs;
     private final LogCompactor compactor;
     private final MachineDeadline deadline;
@@ -66,7 +59,6 @@ public final class PipelineTerm {
     private final LimitExchange limits;
     private final PipelineOperations operations;
     private final SortedMap<ObjectId, StartPump> pumps = new TreeMap<>();
-    private final Map<ConnectedWorker, WorkerChannel> channels = new LinkedHashMap<>();
     private long deadlineMs;
 
     /** Returns the pipelines of the schema that read the partition. */
@@ -95,6 +87,7 @@ public final class PipelineTerm {
         this.limits =
                 new LimitExchange(partition, writer.log, machine.limitShares(), writer::queueFlush);
         this.reports = new TaskReports(writer);
+        this.workers = new WorkerChannels(writer, reports);
         this.outputs = new OutputSender(writer, this::outputsPlaced);
         this.exports = new StateExports(writer, machine, outputs);
         this.imports = new StateImports(writer, machine);
@@ -108,9 +101,9 @@ public final class PipelineTerm {
         public void perform(PipelineEffect effect) {
             switch (effect) {
                 case PipelineEffect.SendTasks(List<AssignedTask> tasks) ->
-                        writer.afterCommit(() -> send(tasks), () -> {});
+                        writer.afterCommit(() -> workers.send(tasks), () -> {});
                 case PipelineEffect.OfferAgain _ -> writer.shard.execute(writer::queueFlush);
-                case PipelineEffect.DismissWorkers(ObjectId id, String name) -> dismiss(id, name);
+                case PipelineEffect.DismissWorkers(ObjectId id, String name) -> workers.dismiss(id, name);
             }
         }
 
@@ -152,17 +145,6 @@ public final class PipelineTerm {
                     followLevel();
                     action.run();
                 });
-    }
-
-    private void dismiss(ObjectId id, String name) {
-        Failure deleted =
-                Failures.of(ErrorCode.UNKNOWN_PIPELINE, "the pipeline " + name + " was deleted");
-        for (WorkerChannel channel : List.copyOf(channels.values())) {
-            if (channel.worker.pipeline().equals(id)) {
-                close(channel);
-                channel.feed.end(deleted);
-            }
-        }
     }
 
     private void configure(PipelineInfo info) {
@@ -224,59 +206,8 @@ public final class PipelineTerm {
             feed.end(refusal);
             return null;
         }
-        RevisionGraph graph =
-                Objects.requireNonNull(
-                                writer.view.pipeline(new ObjectId(request.getAt().getPipeline())))
-                        .graph();
-        int stage = graph.spec().stageIndex(request.getStage());
-        if (!request.getLists() && stage >= 0 && TaskPushes.needsLists(graph, graph.stage(stage))) {
-            feed.end(TaskPushes.tooOld(graph.stage(stage)));
-            return null;
-        }
         followLevel();
-        PipelineInput join =
-                new PipelineInput.WorkerJoined(
-                        new ObjectId(request.getAt().getPipeline()),
-                        request.getStage(),
-                        request.getWorker(),
-                        request.getWindow(),
-                        !request.getKeys());
-        if (!(writer.step(join) instanceof PipelineOutcome.Joined(ConnectedWorker worker))) {
-            feed.end(
-                    Failures.of(
-                            ErrorCode.UNKNOWN_STAGE,
-                            "no instance on "
-                                    + partition.place()
-                                    + " has the stage "
-                                    + Names.quoted(request.getStage())));
-            return null;
-        }
-        if (request.getPulls()) {
-            writer.step(new PipelineInput.WorkerDemands(worker, 0));
-        }
-        WorkerChannel opened = new WorkerChannel(worker, feed, writer, request.getLists());
-        channels.put(worker, opened);
-        StageOpened.Builder answer =
-                StageOpened.newBuilder()
-                        .setPulls(request.getPulls())
-                        .setResumes(writer.view.isSafeguarded());
-        if (!writer.change(
-                () -> answer.addAllResumed(reports.resume(worker, request.getResumeList())))) {
-            return opened; // the end of the term ends the channel
-        }
-        if (answer.getResumedCount() == 0) {
-            feed.opened(answer.build());
-        } else {
-            // A result that is applied may not be committed yet. Tasks follow this answer.
-            writer.afterCommit(
-                    () -> {
-                        if (!opened.isClosed()) {
-                            feed.opened(answer.build());
-                        }
-                    },
-                    () -> {});
-        }
-        return opened;
+        return workers.open(feed, request);
     }
 
     /**
@@ -289,23 +220,7 @@ public final class PipelineTerm {
             TaskReportRequest request,
             List<ReportedOutput> bytes,
             Reply<TaskReportResponse> reply) {
-        if (writer.needsOwnThread()) {
-            writer.shard.execute(() -> report(from, request, bytes, reply));
-        } else if (!from.reports.offer(request, bytes, all -> take(from, request, all, reply))) {
-            reply.fail(Failures.of(ErrorCode.OVERLOADED, "the worker's reports wait for the disk"));
-        }
-    }
-
-    private void take(
-            WorkerChannel from,
-            TaskReportRequest request,
-            List<ReportedOutput> bytes,
-            Reply<TaskReportResponse> reply) {
-        if (from.isClosed()) {
-            reply.fail(Failures.of(ErrorCode.UNKNOWN_CHANNEL, "the worker's channel has ended"));
-        } else if (!writer.change(() -> reports.take(from, request, bytes, reply))) {
-            reply.fail(lost(writer));
-        }
+        workers.report(from, request, bytes, reply);
     }
 
     /** Closes a worker's channel. Its tasks go to other workers. */
@@ -315,12 +230,7 @@ public final class PipelineTerm {
 
     /** Closes a channel, or hears that its connection broke. */
     public void close(WorkerChannel channel, boolean lost) {
-        channel.close();
-        if (channels.remove(channel.worker) != null) {
-            boolean _ =
-                    writer.change(
-                            () -> writer.step(new PipelineInput.WorkerLeft(channel.worker, lost)));
-        }
+        workers.close(channel, lost);
     }
 
     /** Returns the failure of a request whose entries may or may not be committed. */
@@ -398,7 +308,7 @@ public final class PipelineTerm {
         long limitMs = limits.endTurn();
         outputs.run();
         exports.run();
-        channels.values().forEach(WorkerChannel::send);
+        workers.sendQueued();
         operations.waiters.endTurn();
         writer.write();
         deadlineMs = held ? wakeMs : Math.min(wakeMs, machine.nextDeadlineMs());
@@ -408,7 +318,7 @@ public final class PipelineTerm {
 
     /** Returns the time of the next work; 0 while workers are connected or a problem lasts. */
     long idleUntilMs() {
-        return channels.isEmpty()
+        return workers.isEmpty()
                         && !machine.wantsCheckpoint()
                         && pumps.keySet().stream().allMatch(id -> problem(id) == null)
                 ? deadlineMs
@@ -418,23 +328,6 @@ public final class PipelineTerm {
     private void outputsPlaced() {
         reports.outputsPlaced();
         operations.waiters.outputsPlaced();
-    }
-
-    private void send(List<AssignedTask> tasks) {
-        Set<WorkerChannel> receivers = new LinkedHashSet<>();
-        for (AssignedTask task : tasks) {
-            WorkerChannel channel = channels.get(task.worker());
-            if (channel != null
-                    && !channel.knowsLists
-                    && TaskPushes.needsLists(task.graph(), task.spec())) {
-                close(channel);
-                channel.feed.end(TaskPushes.tooOld(task.spec()));
-            } else if (channel != null) {
-                channel.add(task);
-                receivers.add(channel);
-            }
-        }
-        receivers.forEach(WorkerChannel::send);
     }
 
     /** The log is committed up to here: sends the tasks, answers and outputs that waited for it. */
@@ -461,11 +354,7 @@ public final class PipelineTerm {
         operations.waiters.end();
         deadline.set(Long.MAX_VALUE);
         limits.endTerm();
-        for (WorkerChannel channel : channels.values()) {
-            channel.close();
-            channel.feed.end(why);
-        }
-        channels.clear();
+        workers.end(why);
     }
 
     // ------------------------------------------------------------------ views
