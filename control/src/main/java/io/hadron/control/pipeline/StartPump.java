@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
 final class StartPump implements InputReader.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(StartPump.class);
     private static final long HEAP_RETRY_MS = 250;
-    private static final long LONG_BACK_OFF_MS = 2_000;
 
     /** Limits of the events that are held in memory, since a compressed batch may hold many. */
     private static final int MOST_EVENTS = 4_096;
@@ -66,6 +65,7 @@ final class StartPump implements InputReader.Receiver {
     private final WaitLimits limits;
     private final IdHorizon horizon;
     private final RowLimits rows;
+    private final StartRoom room;
     private final IdBackfill backfill;
     private final NoticeSender notices;
     private final CallReminders reminders;
@@ -94,6 +94,7 @@ final class StartPump implements InputReader.Receiver {
         this.exchange = new EventExchange(new Siblings(id, writer, times));
         this.hold = new TransactionHold(partition);
         this.rows = new RowLimits(id, writer);
+        this.room = new StartRoom(id, writer, rows);
         this.horizon = new IdHorizon(id, writer);
         this.backfill = new IdBackfill(id, writer);
         this.notices = new NoticeSender(id, writer);
@@ -114,74 +115,16 @@ final class StartPump implements InputReader.Receiver {
             problem = hold.problem(due || exchange.awaitsHead());
             problem = problem != null ? problem : exchange.problem();
         }
-        if (problem == null && view != null && waitsForListRoom(view)) {
-            return "stages that return lists get no tasks, because open instances fill their part of the node's heap. Start the workers of later stages, cancel instances, or raise HADRON_HEAP";
-        }
         if (problem != null || view == null) {
             return problem;
         }
-        String unserved = view.unservedStage();
-        if (unserved != null) {
-            return "tasks of the stage "
-                    + unserved
-                    + " wait, because its workers are too old to keep their idempotency keys. Start a worker with a client of this version";
-        }
-        String lack = isHeld(view) ? rows.lackOfDisk(view) : null;
-        problem = rows.problem(view);
-        if (lack != null) {
-            return "events wait in the stream, because "
-                    + lack
-                    + (problem == null ? "" : ". Also, " + problem);
-        }
-        if (problem != null) {
-            return problem;
-        }
-        String resting = writer.view.stageThatBacksOff(id, writer.nowMs() + LONG_BACK_OFF_MS);
-        if (resting != null
-                && !view.isPaused()
-                && (view.head() < partition.log().committedEnd() || view.hasQueued())) {
-            return "events wait, because all places of maxParallel are held by tasks in back-off, such as those of the stage "
-                    + resting
-                    + ". Mend the cause of their failures, let the handler answer 'later' with 10s or more, or raise maxParallel";
-        }
-        return isHeld(view)
-                ? "events wait in the stream, because open instances fill their part of the node's heap."
-                        + remedy(view)
-                : horizon.problem(view);
-    }
-
-    private static String remedy(PipelineView view) {
-        return view.flowCounts().waiting() > view.counts().open() / 2
-                ? " Most of them are waiting, and still get their events. Raise HADRON_HEAP"
-                : " Start workers, retry or cancel parked instances, or raise HADRON_HEAP";
-    }
-
-    /**
-     * Returns how many events may start now. A pipeline without open instances may always start
-     * one.
-     */
-    private int room(PipelineView view) {
-        if (rows.lackOfDisk(view) != null) {
-            return 0;
-        }
-        long own = view.openBytes();
-        long fit = partition.heap().backlogRoom(own) / view.instanceBytes();
-        return (int) Math.min(view.room(), own == 0 ? Math.max(1, fit) : fit);
+        problem = room.problem(view);
+        return problem != null ? problem : horizon.problem(view);
     }
 
     /** Returns the part of this pipeline and partition in a share of the heap. */
     private long part(int share) {
         return partition.heap().pipelinePart(share);
-    }
-
-    private boolean isHeld(PipelineView view) {
-        return view.room() > 0
-                && room(view) == 0
-                && (view.head() < partition.log().committedEnd() || !view.undecided().isEmpty());
-    }
-
-    private boolean waitsForListRoom(PipelineView view) {
-        return view.holdsLists() && view.lacks(partition.heap().listRoom());
     }
 
     /**
@@ -208,7 +151,7 @@ final class StartPump implements InputReader.Receiver {
         if (view.findsByKey()) {
             hold.observe(Math.max(view.head(), scout.reached()));
         }
-        boolean stuck = view.waits().listens() && room(view) == 0;
+        boolean stuck = view.waits().listens() && room.of(view) == 0;
         wakeMs = Math.min(wakeMs, exchange.run(view, scout.reached(), stuck));
         notices.run(view);
         return wakeMs;
@@ -230,11 +173,11 @@ final class StartPump implements InputReader.Receiver {
         if (view.waits().rereadFrom() >= 0) {
             // One pass serves all instances that start below the head.
             if (!reader.isBusy()
-                    && (scout.isRereading() || room(view) == 0 || decidedRange(view) == null)) {
+                    && (scout.isRereading() || room.of(view) == 0 || decidedRange(view) == null)) {
                 scout.reread(view);
             }
         } else if ((view.waits().listens() || view.pipeline.admission.takesCallRecords())
-                && room(view) == 0
+                && room.of(view) == 0
                 && rows.allowsScout(view)) {
             scout.readAhead(view);
         }
@@ -261,23 +204,23 @@ final class StartPump implements InputReader.Receiver {
         if (writer.pace.waits() || view.isWaking()) {
             return;
         }
-        if (from == to && room(view) > 0) {
+        if (from == to && room.of(view) > 0) {
             read(view);
         }
-        int room = room(view);
-        if (from < to && room > 0) {
-            start(Math.min(room, view.startsPerTurn()), view);
+        int free = room.of(view);
+        if (from < to && free > 0) {
+            start(Math.min(free, view.startsPerTurn()), view);
         }
         // Other partitions free heap without a notice to this one.
-        if (!awaitsHeap && ((view.room() > 0 && room(view) == 0) || waitsForListRoom(view))) {
+        if (!awaitsHeap && ((view.room() > 0 && room.of(view) == 0) || room.holdsLists(view))) {
             awaitsHeap = true;
             writer.later(HEAP_RETRY_MS, () -> awaitsHeap = false);
         }
     }
 
     /** An awaited event follows the starts of all earlier instances. */
-    private void start(int room, PipelineView view) {
-        int left = room;
+    private void start(int most, PipelineView view) {
+        int left = most;
         BooleanSupplier spent = writer.pace.slice();
         while (from < to && left > 0 && !spent.getAsBoolean()) {
             if (!awaited.isEmpty() && awaited.element().offset == from) {
@@ -295,10 +238,10 @@ final class StartPump implements InputReader.Receiver {
     }
 
     /** Starts instances below an offset, and returns their number. */
-    private int start(int room, long limit, PipelineView view) {
+    private int start(int most, long limit, PipelineView view) {
         List<InputEvent> events = new ArrayList<>();
         List<ByteBuffer> bytes = new ArrayList<>();
-        while (events.size() < room
+        while (events.size() < most
                 && !found.isEmpty()
                 && found.element().event().offset() < limit) {
             Events.Found next = found.remove();
@@ -327,7 +270,7 @@ final class StartPump implements InputReader.Receiver {
     private void again() {
         PipelineView view = writer.view.pipeline(id);
         if (view != null
-                && room(view) > 0
+                && room.of(view) > 0
                 && (from < to
                         || view.head() < partition.log().committedEnd()
                         || !view.undecided().isEmpty())) {
