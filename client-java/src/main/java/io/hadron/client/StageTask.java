@@ -61,8 +61,9 @@ public interface StageTask {
     }
 
     /**
-     * Tells whether the records of an output need keys of their own, because they form a list in a
-     * compacted stream. With the instance's key, they would replace each other.
+     * Tells whether the records of an output may need keys of their own, because they form a list
+     * in a compacted stream, or share one with another output. With the instance's key, they would
+     * replace each other, so the node refuses all but a single record without a key.
      */
     default boolean needsOwnKeys(String output) {
         return false;

@@ -77,8 +77,10 @@ record TaskPushes(ConnectedWorker worker, PipelineWriter writer) {
             QualifiedName stream = output.stream();
             if (stream != null) {
                 var info = metadata.stream(stream);
+                // Below level 20 no key is inherited, so Spring must go on setting it.
+                boolean inherits = graph.rules().hasSafeDefaults();
                 target.setStream(stream.toString())
-                        .setCompacted(info != null && info.spec().retention().compact())
+                        .setCompacted(inherits && info != null && info.spec().retention().compact())
                         .setRetentionMs(OutputTimes.retentionMs(info))
                         .setHasHolders(RecordHolders.exist(metadata, info));
             }

@@ -275,11 +275,31 @@ class OutputKeysTest extends LocalTest {
     }
 
     @Test
+    void oneOfTwoBranchesIntoACompactedStreamHasTheKey() {
+        hadron.applyYaml(TABLE);
+        pipeline(
+                "stages: [{name: a, outputs: [{name: o, stream: table, optional: true}, {name: more, stream: table, optional: true}]}]");
+        work("a", _ -> output("approved"));
+
+        publish("k", "v");
+
+        assertThat(keys("table")).containsExactly("k");
+    }
+
+    @Test
     void twoOutputsWithoutKeysIntoACompactedStreamAreParked() {
         hadron.applyYaml(TABLE);
         pipeline(
                 "stages: [{name: a, outputs: [{name: o, stream: table}, {name: more, stream: table}]}]");
-        work("a", _ -> output("debit").output("more", text("credit")));
+        work(
+                "a",
+                task -> {
+                    // Spring sets the key by this rule.
+                    String key = task.needsOwnKeys("more") ? null : "k";
+                    return StageOutcome.done()
+                            .output("o", Event.record(key, "debit"))
+                            .output("more", Event.record(key, "credit"));
+                });
 
         String id = publish("k", "v");
 

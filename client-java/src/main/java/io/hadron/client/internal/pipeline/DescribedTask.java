@@ -62,7 +62,12 @@ abstract class DescribedTask implements StageTask {
     @Override
     public boolean needsOwnKeys(String output) {
         OutputTarget target = OutputRecords.target(shape, shape.getOutputsList().indexOf(output));
-        return target.getCompacted() && (target.getMany() || hasItem());
+        return target.getCompacted()
+                && (target.getMany() || hasItem() || outputsTo(target.getStream()) > 1);
+    }
+
+    private long outputsTo(String stream) {
+        return shape.getTargetsList().stream().filter(it -> it.getStream().equals(stream)).count();
     }
 
     boolean isSuspect() {
