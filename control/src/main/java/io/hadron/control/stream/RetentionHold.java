@@ -31,6 +31,7 @@ public final class RetentionHold {
     public record Report(ObjectId holder, long held, long lost) {}
 
     private final StreamController partition;
+    private final UnsentLetters letters;
     private final Map<ObjectId, Long> overtakenMs = new TreeMap<>();
     private Map<ObjectId, Position> committed = Map.of();
     private long expiredEnd;
@@ -38,11 +39,12 @@ public final class RetentionHold {
 
     RetentionHold(StreamController partition) {
         this.partition = partition;
+        this.letters = new UnsentLetters(partition);
     }
 
     private Map<ObjectId, Position> positions() {
         PartitionListener consumers = partition.watchers().listener();
-        Map<ObjectId, Position> positions = new TreeMap<>();
+        Map<ObjectId, Position> positions = letters.positions();
         for (SchemaObject holder :
                 RecordHolders.of(
                         partition.metadata(),
@@ -64,11 +66,12 @@ public final class RetentionHold {
         Map<ObjectId, Position> present = positions();
         PartitionListener consumers = partition.watchers().listener();
         overtakenMs.keySet().retainAll(present.keySet());
+        letters.search();
         if (present.isEmpty()) {
             clear();
-        } else if (consumers != null
-                && partition.spec().retention().time() != null
-                && !present.equals(committed)) {
+        } else if (consumers == null) {
+            committed = present; // no position comes from a consumer log
+        } else if (partition.spec().retention().time() != null && !present.equals(committed)) {
             consumers.whenCommitted(() -> {
                 committed = present;
                 if (expiredEnd > partition.firstOffset()) {
@@ -100,7 +103,8 @@ public final class RetentionHold {
         if (mark > partition.firstOffset()) {
             positions()
                     .forEach((holder, position) -> {
-                        if (recordsBelow(mark, position) > 0) {
+                        long records = recordsBelow(mark, position);
+                        if (records > 0 && letters.lose(holder, records)) {
                             overtakenMs.put(holder, partition.clock().millis());
                         }
                     });
@@ -121,7 +125,7 @@ public final class RetentionHold {
         List<Report> found = new ArrayList<>();
         positions()
                 .forEach((holder, position) -> {
-                    long held = recordsBelow(expiredEnd, position);
+                    long held = letters.isInDoubt(holder) ? 0 : recordsBelow(expiredEnd, position);
                     long lost = isOvertaken(holder, position) ? position.lost() : 0;
                     if (held > 0 || lost > 0) {
                         found.add(new Report(holder, held, lost));

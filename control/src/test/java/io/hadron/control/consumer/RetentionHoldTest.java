@@ -210,7 +210,7 @@ class RetentionHoldTest extends OnePartition {
     }
 
     @Test
-    void shareGroupsAndTheMarksOfRedrivesHoldNothing() {
+    void shareGroupsAndTheMarksOfRedrivesAreNoHolders() {
         MetadataView schema =
                 Schemas.of(
                         document("Stream", "orders", "retention: {time: 1h}"),
@@ -220,9 +220,68 @@ class RetentionHoldTest extends OnePartition {
                         document("Group", "redrive.billing", "stream: dead"),
                         document("Group", "redrive.own", "stream: orders"),
                         document("Group", "repairs", "stream: dead"));
-        assertThat(schema.groups())
-                .filteredOn(group -> RecordHolders.includes(schema, group))
-                .extracting(group -> group.name().name().value())
+        List<String> holders = new ArrayList<>();
+        for (var stream : schema.streams()) {
+            RecordHolders.of(schema, stream.id(), stream.spec().retention())
+                    .forEach(holder -> holders.add(holder.ref().name()));
+        }
+        assertThat(holders)
                 .containsExactlyInAnyOrder("billing", "redrive.own", "repairs");
+    }
+
+    /** The partition has the letters of two groups, and no group of its own. */
+    private static MetadataView ofLetters(String retention) {
+        return Schemas.of(
+                document("Stream", "orders", "retention: {" + retention + "}"),
+                document("Stream", "in", ""),
+                document("Group", "billing", "stream: in, deadLetter: orders"),
+                document("Group", "healthy", "stream: in, deadLetter: orders"));
+    }
+
+    private static long letter(PartitionBench bench, String group, int bytes, int sequence) {
+        var owner = new RecordHeader("hadron-dl-group", group.getBytes(US_ASCII));
+        return stored(bench, bench.produce(1, bytes, AckLevel.MAJORITY, sequence, List.of(owner)));
+    }
+
+    @Test
+    void ageStopsAtTheFirstLetterOfAnOwnerAndNamesOnlyThatOwner() throws Exception {
+        MetadataView schema = ofLetters(AN_HOUR);
+        try (PartitionBench bench = new PartitionBench(disk, groups, 1, schema)) {
+            long _ = letter(bench, "deleted", 10, 0);
+            long own = letter(bench, "billing", 10, 1);
+            letTwoHoursPass(bench);
+
+            checkUntil(
+                    bench, () -> bench.partition.firstOffset() >= own && !reports(bench).isEmpty());
+
+            assertThat(firstAfterChecks(bench)).isEqualTo(own);
+            assertThat(reports(bench)).containsExactly(new Report(billing(schema), 1, 0));
+        }
+    }
+
+    @Test
+    void lettersExpireOnRequest() throws Exception {
+        MetadataView schema = ofLetters("time: 1h, unfinished: delete");
+        try (PartitionBench bench = new PartitionBench(disk, groups, 1, schema)) {
+            long own = letter(bench, "billing", 10, 0);
+            letTwoHoursPass(bench);
+            assertThat(firstAfterChecks(bench)).isEqualTo(own + 1);
+        }
+    }
+
+    @Test
+    void theLettersThatSizeDeletesAreALossOfTheirOwner() throws Exception {
+        MetadataView schema = ofLetters("size: 1MiB");
+        try (PartitionBench bench = new PartitionBench(disk, groups, 1, schema)) {
+            long first = letter(bench, "billing", 400_000, 0);
+            assertThat(firstAfterChecks(bench)).isLessThanOrEqualTo(first);
+            for (int i = 1; i < 4; i++) {
+                long _ = letter(bench, "billing", 400_000, i);
+            }
+
+            checkUntil(bench, () -> !reports(bench).isEmpty());
+
+            assertThat(reports(bench)).containsExactly(new Report(billing(schema), 0, 2));
+        }
     }
 }

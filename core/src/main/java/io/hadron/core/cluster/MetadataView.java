@@ -111,6 +111,9 @@ public interface MetadataView {
     /** The pipelines whose input is a stream, by id. */
     List<PipelineInfo> pipelinesOf(ObjectId stream);
 
+    /** The groups and pipelines whose {@code deadLetter} is a stream, by id. */
+    List<SchemaObject> letterOwnersOf(QualifiedName stream);
+
     /** All connectors, jobs, accounts and plugins, by kind and name. */
     Collection<WorkInfo> work();
 

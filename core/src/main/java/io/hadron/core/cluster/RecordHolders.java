@@ -2,8 +2,8 @@ package io.hadron.core.cluster;
 
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.Kind;
 import io.hadron.core.model.ObjectId;
-import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.RedriveMarks;
 import io.hadron.core.model.Retention;
@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Names the <em>holders</em> of a stream: the pipelines and groups whose unfinished records {@code
- * retention.time} does not delete. A sink holds through its group.
+ * retention.time} does not delete. A sink holds through its group. A dead letter is unfinished until
+ * its owner has redriven or purged it.
  */
 public final class RecordHolders {
     private RecordHolders() {}
@@ -28,20 +29,44 @@ public final class RecordHolders {
     }
 
     /**
-     * Returns the holders of a stream. A stream without a limit needs none.
+     * Returns the holders that consume a stream. A stream without a limit needs none.
      *
      * @param retention that is enforced; a partition learns of a change later than the view does
      */
     public static List<SchemaObject> of(MetadataView view, ObjectId stream, Retention retention) {
-        if (!isOn(view.featureLevel(), retention)
-                || (retention.time() == null && retention.size() == null)
+        if (!needsHolders(view, retention)
                 || view.controlGroup(ControlGroupKind.SCC, stream, 0) == null) {
             return List.of();
         }
         return Stream.<SchemaObject>concat(
-                        view.groupsOf(stream).stream().filter(group -> mayHold(view, group)),
+                        view.groupsOf(stream).stream()
+                                .filter(group -> mayHold(group) && !isRedriveMark(view, group)),
                         view.pipelinesOf(stream).stream())
                 .toList();
+    }
+
+    /** Returns the groups and pipelines that hold their dead letters in a stream. */
+    public static List<SchemaObject> ofLetters(
+            MetadataView view, QualifiedName stream, Retention retention) {
+        return needsHolders(view, retention) ? view.letterOwnersOf(stream) : List.of();
+    }
+
+    /** Returns the groups that remember an owner's redrives and purges. Each comes at first use. */
+    public static List<GroupInfo> marksOf(MetadataView view, SchemaObject owner, ObjectId letters) {
+        boolean pipeline = owner.ref().kind() == Kind.PIPELINE;
+        String name = owner.ref().name();
+        List<String> marks =
+                List.of(
+                        pipeline ? RedriveMarks.ofPipeline(name) : RedriveMarks.ofGroup(name),
+                        RedriveMarks.ofPurges(pipeline, name));
+        return view.groupsOf(letters).stream()
+                .filter(group -> marks.contains(group.name().name().value()))
+                .toList();
+    }
+
+    private static boolean needsHolders(MetadataView view, Retention retention) {
+        return isOn(view.featureLevel(), retention)
+                && (retention.time() != null || retention.size() != null);
     }
 
     /** Tells whether a stream has a holder, which also keeps a delayed record until it is due. */
@@ -54,29 +79,17 @@ public final class RecordHolders {
         StreamInfo stream = view.stream(group.streamId());
         return stream != null
                 && isOn(view.featureLevel(), stream.spec().retention())
-                && mayHold(view, group);
+                && mayHold(group);
     }
 
     /** Kafka's clients leave groups behind, and rely on retention to bound their topics. */
-    private static boolean mayHold(MetadataView view, GroupInfo group) {
-        return !group.meta().labels().values().containsKey(ShareGroupNames.CREATED_LABEL)
-                && !isRedriveMark(view, group);
+    private static boolean mayHold(GroupInfo group) {
+        return !group.meta().labels().values().containsKey(ShareGroupNames.CREATED_LABEL);
     }
 
-    /** Such a group has no consumer, so the time of a dead-letter stream would have no effect. */
+    /** Such a group holds only through its owner, and only that owner's letters. */
     private static boolean isRedriveMark(MetadataView view, GroupInfo group) {
-        if (!RedriveMarks.isName(group.name().name().value())) {
-            return false;
-        }
-        QualifiedName letters = group.name().sibling(group.spec().stream());
-        return view.groups().stream()
-                        .anyMatch(each -> names(each.name(), each.spec().deadLetter(), letters))
-                || view.pipelines().stream()
-                        .anyMatch(each -> names(each.name(), each.spec().deadLetter(), letters));
-    }
-
-    private static boolean names(
-            QualifiedName owner, @Nullable ObjectName deadLetter, QualifiedName stream) {
-        return deadLetter != null && owner.sibling(deadLetter).equals(stream);
+        return RedriveMarks.isName(group.name().name().value())
+                && !view.letterOwnersOf(group.name().sibling(group.spec().stream())).isEmpty();
     }
 }

@@ -65,7 +65,7 @@ final class ChangedDefaults {
                 "maxDeliveries takes effect, so a failing message is given up",
                 "remove maxDeliveries, before the upgrade"),
         UNFINISHED_RECORDS(
-                "retention.time spares records that a group, a pipeline or a sink has not finished",
+                "retention.time spares records that a group, a pipeline or a sink has not finished, and dead letters that nobody has redriven",
                 "write retention.unfinished: delete, after the upgrade"),
         UNCHECKED(
                 "the effect is unknown, since this version cannot read the document",
@@ -155,7 +155,7 @@ final class ChangedDefaults {
             case WorkSpec work -> {
                 String input = work.input();
                 if (input != null) {
-                    checkInput(ref, new ObjectName(input));
+                    checkHeld(ref, new ObjectName(input));
                 }
             }
             case Spec _ -> {}
@@ -163,7 +163,8 @@ final class ChangedDefaults {
     }
 
     private void checkGroup(ObjectRef ref, GroupSpec group) {
-        checkInput(ref, group.stream());
+        checkHeld(ref, group.stream());
+        checkHeld(ref, group.deadLetter());
         if (OwnLetters.areKept(FeatureLevel.SAFE_DEFAULTS, ref.qualified(), group)
                 && !RedriveMarks.isName(ref.name())) {
             add(Rule.OWN_LETTERS, ref.toString());
@@ -172,7 +173,8 @@ final class ChangedDefaults {
     }
 
     private void checkPipeline(ObjectRef ref, PipelineSpec pipeline) {
-        checkInput(ref, pipeline.input());
+        checkHeld(ref, pipeline.input());
+        checkHeld(ref, pipeline.deadLetter());
         List<StageSpec> stages = pipeline.stages();
         List<StageSpec> compensations =
                 stages.stream().filter(stage -> !stage.onFailure().isEmpty()).toList();
@@ -202,9 +204,11 @@ final class ChangedDefaults {
         return stage.hasWorker() && stage.onUnknown() == OnUnknown.DEFAULT;
     }
 
-    private void checkInput(ObjectRef reader, ObjectName input) {
-        QualifiedName name = reader.qualified().sibling(input);
-        addIf(expires(name), Rule.UNFINISHED_RECORDS, ObjectRef.stream(name));
+    private void checkHeld(ObjectRef holder, @Nullable ObjectName stream) {
+        if (stream != null) {
+            QualifiedName name = holder.qualified().sibling(stream);
+            addIf(expires(name), Rule.UNFINISHED_RECORDS, ObjectRef.stream(name));
+        }
     }
 
     private boolean expires(QualifiedName name) {

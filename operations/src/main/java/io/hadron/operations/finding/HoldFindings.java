@@ -46,7 +46,9 @@ public final class HoldFindings {
         int slash = hold.holder().indexOf('/');
         String kind = hold.holder().substring(0, slash).toLowerCase(Locale.ROOT);
         String name = hold.holder().substring(slash + 1);
-        String describe = "hadron describe " + hold.holder();
+        String owner = kind.equals("pipeline") ? hold.holder() : name;
+        String describe =
+                hold.letters() ? "hadron dlq show " + owner : "hadron describe " + hold.holder();
         List<Finding> found = new ArrayList<>();
         if (hold.lost() > 0) {
             String text =
@@ -55,15 +57,19 @@ public final class HoldFindings {
                                     hold.stream(),
                                     kind,
                                     name,
-                                    Plural.of(hold.lost(), "unfinished record"));
+                                    hold.letters()
+                                            ? "up to " + Plural.of(hold.lost(), "dead letter")
+                                            : Plural.of(hold.lost(), "unfinished record"));
             found.add(
                     Kind.LOST_RECORDS
                             .at(hold.holder(), text)
                             .criticalIf(true)
                             .advise(
-                                    "Raise the stream's retention.size, or let the "
-                                            + kind
-                                            + " catch up; this finding ends a day after the last loss."
+                                    "Raise the stream's retention.size, or "
+                                            + (hold.letters()
+                                                    ? "redrive the letters sooner"
+                                                    : "let the " + kind + " catch up")
+                                            + "; this finding ends a day after the last loss."
                                             + " To accept such losses, give the stream retention.unfinished: delete.",
                                     describe)
                             .withCount(hold.lost())
@@ -76,14 +82,23 @@ public final class HoldFindings {
             found.add(
                     Kind.HELD_RECORDS
                             .at(hold.holder(), text)
-                            .advise(release(hold, kind, name), describe)
+                            .advise(release(hold, kind, name, owner), describe)
                             .withCount(hold.held())
                             .with(FindingClue.ofStream(hold.stream())));
         }
         return found;
     }
 
-    private static String release(HeldRecords hold, String kind, String name) {
+    private static String release(HeldRecords hold, String kind, String name, String owner) {
+        if (hold.letters()) {
+            return "The first is a dead letter that nobody has redriven. Run hadron dlq redrive "
+                    + owner
+                    + ", or hadron dlq purge "
+                    + owner
+                    + (hold.following() ? ", at the source of the mirror" : "")
+                    + ". To let the letters expire, as when another consumer handles them, give the"
+                    + " stream retention.unfinished: delete.";
+        }
         String finish =
                 hold.following()
                         ? "Let the " + kind + " finish them at the source of the mirror"

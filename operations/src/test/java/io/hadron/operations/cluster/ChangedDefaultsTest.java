@@ -15,11 +15,12 @@ class ChangedDefaultsTest {
             List.of(
                     object("Stream", "orders", "retention: {time: 7d}"),
                     object("Stream", "unread", "retention: {time: 7d}"),
+                    object("Stream", "dead", ""),
                     object("Stream", "prices", "retention: {compact: true}"),
                     object("Stream", "plain", ""),
                     object("Group", "counting", "stream: plain, maxDeliveries: 3"),
-                    object("Group", "careful", "stream: plain, deadLetter: unread"),
-                    object("Group", "cache", "stream: prices, deadLetter: unread"),
+                    object("Group", "careful", "stream: plain, deadLetter: dead"),
+                    object("Group", "cache", "stream: prices, deadLetter: dead"),
                     object("Group", "follower", "stream: prices, mirror: true"),
                     object("Connector", "hook", "sink: mine, input: plain"),
                     object("Connector", "loose", "sink: mine, input: plain, ordering: none"),
@@ -59,6 +60,18 @@ class ChangedDefaultsTest {
                 .filteredOn(change -> change.keep().contains(keep))
                 .singleElement()
                 .satisfies(change -> assertThat(change.objects()).containsExactly(object));
+    }
+
+    @Test
+    void aDeadLetterStreamWithATimeIsNamed() {
+        List<ObjectInfo> stored =
+                List.of(
+                        object("Stream", "dead", "retention: {time: 7d}"),
+                        object("Group", "g", "stream: plain, deadLetter: dead"));
+        assertThat(ChangedDefaults.of(stored))
+                .singleElement()
+                .satisfies(change ->
+                        assertThat(change.objects()).containsExactly("Stream/default/dead"));
     }
 
     private static ObjectInfo deployed(String name, String branch, long revision) {

@@ -63,7 +63,8 @@ public final class CauseCalls {
                                 hold.getStream(),
                                 hold.getHeld(),
                                 hold.getLost(),
-                                hold.getFollowing()))
+                                hold.getFollowing(),
+                                hold.getLetters()))
                 .toList();
     }
 

@@ -9,5 +9,7 @@ package io.hadron.client.internal.admin;
  * @param lost records that it had not finished; 0 unless {@code retention.size} has overtaken it
  *     lately
  * @param following it takes its progress from the source of a mirror
+ * @param letters the stream is its {@code deadLetter}, not its input
  */
-public record HeldRecords(String holder, String stream, long held, long lost, boolean following) {}
+public record HeldRecords(
+        String holder, String stream, long held, long lost, boolean following, boolean letters) {}

@@ -299,6 +299,20 @@ public final class MetadataState implements MetadataView {
         return readersOf(stream, tables.streamPipelines, PipelineInfo::streamId);
     }
 
+    @Override
+    public List<SchemaObject> letterOwnersOf(QualifiedName stream) {
+        List<SchemaObject> found = new ArrayList<>();
+        for (SchemaObject owner :
+                tables.letterOwners.valuesFrom(new Tables.LetterOwnerKey(stream, 0))) {
+            Tables.LetterOwnerKey key = Tables.LetterOwnerKey.of(owner);
+            if (key == null || !key.stream().equals(stream)) {
+                break;
+            }
+            found.add(owner);
+        }
+        return found;
+    }
+
     private static <T> List<T> readersOf(
             ObjectId stream, SortedTree<Tables.StreamReaderKey, T> index, Function<T, ObjectId> input) {
         List<T> found = new ArrayList<>();

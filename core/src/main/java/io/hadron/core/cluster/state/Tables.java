@@ -11,6 +11,7 @@ import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
@@ -61,6 +62,7 @@ final class Tables {
     SortedTree<QualifiedName, PipelineInfo> pipelineNames = SortedTree.empty();
     SortedTree<StreamReaderKey, GroupInfo> streamGroups = SortedTree.empty();
     SortedTree<StreamReaderKey, PipelineInfo> streamPipelines = SortedTree.empty();
+    SortedTree<LetterOwnerKey, SchemaObject> letterOwners = SortedTree.empty();
     SortedTree<String, CompletedRequest> requestIds = SortedTree.empty();
     int requestChanges;
 
@@ -98,6 +100,7 @@ final class Tables {
         pipelineNames = from.pipelineNames;
         streamGroups = from.streamGroups;
         streamPipelines = from.streamPipelines;
+        letterOwners = from.letterOwners;
         requestIds = from.requestIds;
         requestChanges = from.requestChanges;
     }
@@ -223,11 +226,13 @@ final class Tables {
                 streamNames = streamNames.upsert(stream.name(), stream);
             }
             case GroupInfo group -> {
+                indexLetters(groups.get(group.id()), group);
                 groups = groups.upsert(group.id(), group);
                 groupNames = groupNames.upsert(group.name(), group);
                 streamGroups = streamGroups.upsert(StreamReaderKey.of(group), group);
             }
             case PipelineInfo pipeline -> {
+                indexLetters(pipelines.get(pipeline.id()), pipeline);
                 pipelines = pipelines.upsert(pipeline.id(), pipeline);
                 pipelineNames = pipelineNames.upsert(pipeline.name(), pipeline);
                 streamPipelines = streamPipelines.upsert(StreamReaderKey.of(pipeline), pipeline);
@@ -248,11 +253,13 @@ final class Tables {
                 streamNames = streamNames.remove(stream.name());
             }
             case GroupInfo group -> {
+                indexLetters(groups.get(group.id()), null);
                 groups = groups.remove(group.id());
                 groupNames = groupNames.remove(group.name());
                 streamGroups = streamGroups.remove(StreamReaderKey.of(group));
             }
             case PipelineInfo pipeline -> {
+                indexLetters(pipelines.get(pipeline.id()), null);
                 pipelines = pipelines.remove(pipeline.id());
                 pipelineNames = pipelineNames.remove(pipeline.name());
                 streamPipelines = streamPipelines.remove(StreamReaderKey.of(pipeline));
@@ -262,6 +269,42 @@ final class Tables {
             case IssuerInfo issuer -> access.remove(issuer);
             case LinkInfo link -> links = links.remove(link.name());
             case ScheduleInfo info -> schedules = schedules.remove(info.name());
+        }
+    }
+
+    private void indexLetters(@Nullable SchemaObject before, @Nullable SchemaObject after) {
+        LetterOwnerKey old = before == null ? null : LetterOwnerKey.of(before);
+        if (old != null) {
+            letterOwners = letterOwners.remove(old);
+        }
+        LetterOwnerKey key = after == null ? null : LetterOwnerKey.of(after);
+        if (after != null && key != null) {
+            letterOwners = letterOwners.upsert(key, after);
+        }
+    }
+
+    /** The key of the index that finds the groups and pipelines with a {@code deadLetter}. */
+    record LetterOwnerKey(QualifiedName stream, long owner) implements Comparable<LetterOwnerKey> {
+        private static final Comparator<LetterOwnerKey> ORDER =
+                Comparator.comparing(LetterOwnerKey::stream)
+                        .thenComparingLong(LetterOwnerKey::owner);
+
+        static @Nullable LetterOwnerKey of(SchemaObject owner) {
+            ObjectName stream =
+                    switch (owner) {
+                        case GroupInfo group -> group.spec().deadLetter();
+                        case PipelineInfo pipeline -> pipeline.spec().deadLetter();
+                        case SchemaObject _ -> null;
+                    };
+            return stream == null
+                    ? null
+                    : new LetterOwnerKey(
+                            owner.ref().qualified().sibling(stream), owner.id().value());
+        }
+
+        @Override
+        public int compareTo(LetterOwnerKey other) {
+            return ORDER.compare(this, other);
         }
     }
 

@@ -9,6 +9,7 @@ import io.hadron.core.model.Owned;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
+import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.proto.wire.BacklogRequest;
 import io.hadron.proto.wire.RecordHold;
 import io.hadron.server.api.access.Guard;
@@ -39,8 +40,7 @@ public record HoldSurvey(BacklogCollector nodes) {
     List<RecordHold> all(String namespace, Guard guard) throws InterruptedException {
         MetadataView view = nodes.metadata().get();
         if (view.streams().stream()
-                .noneMatch(stream ->
-                        isIn(stream.name(), namespace) && RecordHolders.exist(view, stream))) {
+                .noneMatch(stream -> isIn(stream.name(), namespace) && mayBeHeld(view, stream))) {
             return List.of();
         }
         BacklogRequest request = BacklogRequest.newBuilder().setHoldsOf(namespace).build();
@@ -59,6 +59,12 @@ public record HoldSurvey(BacklogCollector nodes) {
                 nodes.partitions().all().stream()
                         .filter(partition -> isIn(partition.place().name(), namespace))
                         .flatMap(partition -> holdsOn(partition, view)));
+    }
+
+    private static boolean mayBeHeld(MetadataView view, StreamInfo stream) {
+        return RecordHolders.exist(view, stream)
+                || !RecordHolders.ofLetters(view, stream.name(), stream.spec().retention())
+                        .isEmpty();
     }
 
     private static boolean isIn(QualifiedName stream, String namespace) {
@@ -80,7 +86,10 @@ public record HoldSurvey(BacklogCollector nodes) {
                 RecordHold.newBuilder()
                         .setStream(stream.toString())
                         .setHeld(report.held())
-                        .setLost(report.lost());
+                        .setLost(report.lost())
+                        .setLetters(
+                                view.letterOwnersOf(stream).stream()
+                                        .anyMatch(owner -> owner.id().equals(report.holder())));
         GroupInfo group = view.group(report.holder());
         PipelineInfo pipeline = view.pipeline(report.holder());
         if (group != null) {
@@ -96,7 +105,7 @@ public record HoldSurvey(BacklogCollector nodes) {
 
     private static List<RecordHold> summed(Stream<RecordHold> parts) {
         Map<String, RecordHold> sums = new TreeMap<>();
-        parts.forEach(part -> sums.merge(part.getHolder(), part, HoldSurvey::sum));
+        parts.forEach(part -> sums.merge(part.getHolder() + " " + part.getStream(), part, HoldSurvey::sum));
         return sums.values().stream().sorted(WORST_FIRST).limit(MOST_HOLDS).toList();
     }
 

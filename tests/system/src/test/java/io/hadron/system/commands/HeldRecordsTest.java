@@ -14,6 +14,7 @@ import io.hadron.client.Delivery;
 import io.hadron.client.Event;
 import io.hadron.client.HadronException;
 import io.hadron.client.Publisher;
+import io.hadron.client.StageOutcome;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.server.fixture.InProcessBroker;
@@ -106,6 +107,36 @@ class HeldRecordsTest {
     }
 
     @Test
+    void aDeadLetterOutlivesItsTimeUntilItsOwnerRedrivesOrPurgesIt() {
+        node.apply("Stream", "claims", "");
+        node.apply("Stream", "dead", A_SECOND);
+        for (String group : List.of("payout", "audit", "healthy")) {
+            node.apply("Group", group, "stream: claims, deadLetter: dead");
+        }
+        node.apply("Pipeline", "review", "input: claims, deadLetter: dead, stages: [{name: a}]");
+        publish("claims", "30 EUR");
+        ok("group next payout --reject no");
+        assertThat(finding("held-records", "Group/default/payout").get("text").asText())
+                .contains("default/dead");
+        ok("group next audit --reject no");
+        finding("held-records", "Group/default/audit");
+        try (var _ = node.client().stage("review", "a").handle(_ -> StageOutcome.reject("no"))) {
+            finding("held-records", "Pipeline/default/review");
+        }
+
+        ok("dlq purge audit --yes");
+        ok("dlq redrive payout");
+        assertThat(ok("group next payout --ack").out()).contains("30 EUR");
+        until(() -> records("dead") == 1);
+        assertThat(ok("describe Stream/default/dead").err())
+                .contains("hadron dlq redrive Pipeline/default/review")
+                .doesNotContain("healthy");
+
+        ok("dlq redrive Pipeline/default/review");
+        until(() -> records("dead") == 0);
+    }
+
+    @Test
     void aSinkWithoutAWorkerKeepsItsRecordsAndIsNamed() {
         node.apply("Stream", "prices", A_SECOND);
         node.apply("Account", "crm", "endpoint: 'https://crm.invalid'");
@@ -162,6 +193,10 @@ class HeldRecordsTest {
 
     private static long first(String stream) {
         return node.client().admin().offsets(stream, StartAt.first()).getFirst().lowMark();
+    }
+
+    private static long records(String stream) {
+        return node.client().admin().offsets(stream, StartAt.first()).getFirst().records();
     }
 
     private static JsonNode finding(String kind, String object) {
