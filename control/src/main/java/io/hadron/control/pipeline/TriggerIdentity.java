@@ -70,7 +70,8 @@ final class TriggerIdentity {
         }
         String letter = Events.text(record, ReservedHeaders.REDRIVEN_FROM);
         if (letter != null && instance.startsWith(view.name() + "/")) {
-            return letter;
+            // A stream of letters that is created again repeats its offsets.
+            return letter + "/" + Events.text(record, ReservedHeaders.REDRIVES);
         }
         // The redriven letter of another pipeline names an instance too, but stands for its event.
         boolean output = work != null && work.variant() == HASHED_VARIANT;

@@ -10,11 +10,13 @@ import io.hadron.client.Receipt;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.operations.Call;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.batch.BatchLimits;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.proto.batch.RedriveAddress;
 import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.batch.WorkIds;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks dead letters, and sends them back. */
 final class LetterSender implements AutoCloseable {
-    private static final int MAX_HEADERS = 1_000;
-
     /** The headers of an earlier redrive, and the id of the work. */
     private static final Set<String> RENEWED =
             Set.of(
@@ -139,7 +139,7 @@ final class LetterSender implements AutoCloseable {
             if (target == null && found.stream().anyMatch(StreamMetadata::compacted)) {
                 throw refused(
                         stream
-                                + " is compacted, and the letter would replace a newer record of its key; to send it anyway, add --to "
+                                + " is compacted, and the letter may follow a newer record of its key; to send it anyway, add --to "
                                 + stream);
             }
             if (found.stream().anyMatch(StreamMetadata::outTable)) {
@@ -155,17 +155,18 @@ final class LetterSender implements AutoCloseable {
                             stream, name -> new RepeatedTriggers(call, owner, name));
             String reader =
                     audience.readerIn(stream, found.stream().anyMatch(StreamMetadata::compacted));
+            pipelines.requireStart(whole);
             pipelines.warn(whole, reader != null);
-            Publisher publisher = publishers.computeIfAbsent(stream, call.client()::publisher);
+            Event fresh = pipelines.withFreshId(event(letter, whole), letter, whole);
+            // The client looks for the letter's name at the end, where only the work id may follow.
+            Event event =
+                    addressed(fresh, whole, stream, reader)
+                            .header(DeadLetters.REDRIVEN_FROM, nameOf(letter));
             CompletableFuture<Receipt> receipt =
                     publishFitting(
-                            publisher,
-                            letter,
-                            addressed(
-                                    pipelines.withFreshId(event(letter, whole), letter, whole),
-                                    whole,
-                                    stream,
-                                    reader));
+                            publishers.computeIfAbsent(stream, call.client()::publisher),
+                            work.keep(event, letter, stream),
+                            mayExceed(found, letter, whole));
             if (!Originals.isWhole(letter)) {
                 // Such originals are large, and a batch of them would fill the heap.
                 var _ = receipt.handle((_, _) -> true).join();
@@ -177,49 +178,34 @@ final class LetterSender implements AutoCloseable {
         }
     }
 
-    /** An original that fills a limit of its stream has no room for Hadron's own headers. */
+    /** The stream that has accepted a record takes it back. Any other keeps its limit. */
+    private boolean mayExceed(List<StreamMetadata> found, Message letter, Message whole) {
+        long bytes = (long) size(whole.keyBuffer()) + size(whole.valueBuffer());
+        return letter.header(ReservedHeaders.LETTER_COMPRESSED) != null
+                || found.stream()
+                        .anyMatch(stream ->
+                                bytes <= stream.maxRecordBytes()
+                                        || owner.source()
+                                                .equals(stream.namespace() + "/" + stream.name()));
+    }
+
+    private static int size(@Nullable ByteBuffer bytes) {
+        return bytes == null ? 0 : bytes.remaining();
+    }
+
+    /**
+     * Nodes accept a redriven record beyond its stream's limits in a batch of its own. Only a
+     * publisher that compresses leaves that judgement to them.
+     */
     private CompletableFuture<Receipt> publishFitting(
-            Publisher publisher, Message letter, Event marked) {
-        Event identified = work.keep(marked, letter, publisher.stream());
-        if (identified.headers().size() <= MAX_HEADERS) {
-            CompletableFuture<Receipt> receipt = publisher.publishAsync(identified);
-            if (!isTooLarge(receipt)) {
+            Publisher usual, Event event, boolean mayExceed) {
+        if (event.headers().size() <= BatchLimits.MOST_HEADERS) {
+            CompletableFuture<Receipt> receipt = usual.publishAsync(event);
+            if (!mayExceed || !isTooLarge(receipt)) {
                 return receipt;
             }
         }
-        if (letter.header(ReservedHeaders.LETTER_COMPRESSED) != null) {
-            return publishCompressed(publisher, letter, marked);
-        }
-        // Without its address the record reaches all groups, so that header goes only if there is
-        // no other.
-        Event addressed =
-                audience.hasOthers() ? marked : marked.withoutHeader(RedriveAddress.HEADER);
-        CompletableFuture<Receipt> bare =
-                publisher.publishAsync(
-                        addressed
-                                .withoutHeader(DeadLetters.REDRIVEN_FROM)
-                                .withoutHeader(ReservedHeaders.REDRIVES)
-                                .withoutHeader(ReservedHeaders.ORIGINAL_ID)
-                                .withoutHeader(ReservedHeaders.REDRIVEN_SUM)
-                                .withoutHeader(ReservedHeaders.INSTANCE)
-                                .withoutHeader(ReservedHeaders.HOPS));
-        if (!isTooLarge(bare)) {
-            call.say(
-                    nameOf(letter)
-                            + " has no room for the header "
-                            + DeadLetters.REDRIVEN_FROM
-                            + ", and is sent without it and with a new work id"
-                            + (addressed == marked
-                                    ? ""
-                                    : ", to all groups of " + publisher.stream()));
-        }
-        return bare;
-    }
-
-    /** Sends the record in a batch of its own, after the letters before it. */
-    private CompletableFuture<Receipt> publishCompressed(
-            Publisher usual, Message letter, Event event) {
-        usual.flush();
+        usual.flush(); // the earlier letters of its key come first
         Publisher compressing =
                 compressors.computeIfAbsent(
                         usual.stream(),
@@ -229,12 +215,7 @@ final class LetterSender implements AutoCloseable {
                                                 stream,
                                                 PublisherOptions.defaults()
                                                         .withCompression(Compression.ZSTD)));
-        // The client looks for this header at the end, where only the work id may follow.
-        Event named =
-                event.withoutHeader(DeadLetters.REDRIVEN_FROM)
-                        .header(DeadLetters.REDRIVEN_FROM, nameOf(letter));
-        CompletableFuture<Receipt> receipt =
-                compressing.publishAsync(work.keep(named, letter, usual.stream()));
+        CompletableFuture<Receipt> receipt = compressing.publishAsync(event);
         var _ = receipt.handle((_, _) -> true).join();
         return receipt;
     }
@@ -264,26 +245,16 @@ final class LetterSender implements AutoCloseable {
                 .header(ReservedHeaders.REDRIVES, Long.toString(whole.redrives() + 1L))
                 .header(
                         ReservedHeaders.REDRIVEN_SUM,
-                        RedriveAddress.checksum(whole.keyBuffer(), whole.valueBuffer()))
-                .header(DeadLetters.REDRIVEN_FROM, nameOf(letter));
+                        RedriveAddress.checksum(whole.keyBuffer(), whole.valueBuffer()));
     }
 
-    /** The address precedes the name of the letter, which the client looks for at the end. */
     private static Event addressed(
             Event event, Message whole, String stream, @Nullable String reader) {
-        if (reader == null) {
-            return event;
-        }
-        RecordHeader last =
-                event.headers().stream()
-                        .filter(header -> header.key().equals(DeadLetters.REDRIVEN_FROM))
-                        .findFirst()
-                        .orElseThrow();
-        return event.withoutHeader(last.key())
-                .header(
+        return reader == null
+                ? event
+                : event.header(
                         RedriveAddress.HEADER,
-                        RedriveAddress.of(stream, reader, whole.keyBuffer(), whole.valueBuffer()))
-                .header(last.key(), last.value());
+                        RedriveAddress.of(stream, reader, whole.keyBuffer(), whole.valueBuffer()));
     }
 
     @Override

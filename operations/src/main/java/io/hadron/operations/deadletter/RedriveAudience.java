@@ -33,8 +33,11 @@ final class RedriveAudience {
      * @throws HadronException if other groups would repeat their work
      */
     @Nullable String readerIn(String stream, boolean compacted) {
-        // In a compacted stream the letter replaces a record, which every group must see.
-        boolean forAll = allGroups || compacted || !stream.equals(owner.source());
+        // An older node's compaction lets the letter replace a record, which every group must see.
+        boolean forAll =
+                allGroups
+                        || !stream.equals(owner.source())
+                        || (compacted && level() < FeatureLevel.SAFE_DEFAULTS);
         if ((forAll || level() < FeatureLevel.SAFE_DEFAULTS) && told.add(stream)) {
             warnOfKafkaGroups(stream);
         }

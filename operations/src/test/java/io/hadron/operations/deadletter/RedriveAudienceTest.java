@@ -8,9 +8,12 @@ import io.hadron.client.Outcome;
 import io.hadron.client.StageOutcome;
 import io.hadron.operations.LocalCall;
 import io.hadron.operations.data.Peek;
+import io.hadron.operations.group.Verdict;
 import io.hadron.proto.batch.RecordHeader;
 import io.hadron.testkit.LocalHadron;
+import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -89,6 +92,54 @@ class RedriveAudienceTest {
         assertThat(billed).map(Message::originalId).containsOnly(billed.getFirst().recordId());
         assertThat(billed).map(Message::workId).containsOnly(billed.getFirst().recordId());
         assertThat(call.said()).noneMatch(line -> line.contains("readers of"));
+    }
+
+    @Test
+    void aRecordAtTheLimitsOfItsStreamReturnsOnlyToItsGroupAndToNoSmallerStream() {
+        call.client()
+                .applyYaml("{kind: Stream, metadata: {name: small}, spec: {maxRecordSize: 1KiB}}");
+        byte[] full = new byte[1 << 20];
+        new Random(1).nextBytes(full);
+        Event headed = LocalCall.record("headed");
+        for (int i = 0; i < 1_000; i++) {
+            headed = headed.header("h" + i, "1");
+        }
+        DeadLetterOperations.purge(call, LetterOwner.find(call, LocalCall.NAMES, "billing"), _ -> {});
+        call.client().publish("orders", Event.record((byte[]) null, full));
+        assertThat(send("default/small", false)).isZero();
+        call.client().advance(Duration.ofHours(1)); // a kept letter is set aside for a while
+        call.client().publish("orders", headed);
+        List<String> work = billed.stream().skip(1).map(Message::workId).toList();
+        billed.clear();
+        others.clear();
+
+        assertThat(send(null, false)).isEqualTo(2);
+
+        assertThat(billed).map(Message::workId).hasSize(2).hasSameElementsAs(work);
+        assertThat(others).isEmpty();
+    }
+
+    @Test
+    void aLetterOfACompactedStreamIsNoNewValueForTheOthers() {
+        LocalHadron hadron =
+                call.client()
+                        .applyYaml(
+                                """
+                                {kind: Stream, metadata: {name: prices}, spec: {retention: {compact: true}}}
+                                ---
+                                {kind: Group, metadata: {name: shop}, spec: {stream: prices, deadLetter: dead}}
+                                """);
+        LetterDesk desk = new LetterDesk(hadron);
+        hadron.publish("prices", Event.record("tea", "4"));
+        desk.reject("shop");
+        hadron.publish("prices", Event.record("coffee", "5"));
+        desk.next("shop", new Verdict.Ack());
+
+        var order = new RedriveOrder("default/prices", 10, List.of(), null, "", false);
+        var _ = DeadLetterOperations.redrive(call, desk.owner("shop"), order, Allowance.unlimited());
+
+        assertThat(desk.next("shop", new Verdict.Ack())).isEqualTo("4");
+        assertThat(LocalCall.valuesOf(hadron.outputs("prices"))).containsExactly("4", "5");
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.hadron.proto.batch.BatchValidator;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.Compression;
 import io.hadron.proto.batch.CopiedBatches;
+import io.hadron.proto.batch.RecordBatchLayout;
 import io.hadron.proto.batch.ReservedHeaders;
 import io.hadron.proto.batch.ZstdWindows;
 import io.hadron.proto.wire.Failure;
@@ -44,6 +45,9 @@ public final class ProducerBatchChecks {
 
     /** Room for the headers that Hadron adds to a record. */
     private static final int HEADER_ROOM = 64 << 10;
+
+    /** The most headers that a pipeline and a redrive add to a record, with some to spare. */
+    private static final int ADDED_HEADERS = 16;
 
     /** Largest overhead of a record's encoding, beyond key, value and headers. */
     private static final int RECORD_OVERHEAD = 64;
@@ -120,31 +124,38 @@ public final class ProducerBatchChecks {
         int limit = spec.maxRecordSize().toInt();
         try {
             return check(bytes, new Profile(BatchOrigin.CLIENT, limit, false), spec.timestamps());
-        } catch (RequestFailure e) {
-            if (e.failure().getCode() != ErrorCode.RECORD_TOO_LARGE.number()
-                    || !mayBeRedriven(bytes, limit)) {
-                throw e;
+        } catch (RequestFailure refusal) {
+            if (!mayBeRedriven(bytes, limit)) {
+                throw refusal;
             }
-            BatchInfo batch =
-                    check(bytes, new Profile(BatchOrigin.CLIENT, limit, true), spec.timestamps());
+            BatchInfo batch;
+            try {
+                batch =
+                        check(
+                                bytes,
+                                new Profile(BatchOrigin.CLIENT, limit, true),
+                                spec.timestamps());
+            } catch (RequestFailure other) {
+                // The first refusal names the limits that hold for publishers.
+                throw other.failure().getCode() == refusal.failure().getCode() ? refusal : other;
+            }
             BatchReader records = BatchRecords.open(BatchView.of(bytes, 0));
             if (records.next() && records.record().header(ReservedHeaders.REDRIVEN_FROM) != null) {
                 return batch;
             }
-            throw e;
+            throw refusal;
         }
     }
 
     /**
-     * A record that came compressed from Kafka's producer returns from its dead letter with another
-     * codec, which may pack it less well.
+     * A redriven record may exceed the limits for a record if it has its batch alone. It has gained
+     * headers, and one that came compressed returns with another codec, which may pack it less well.
      */
     private boolean mayBeRedriven(ByteBuffer bytes, int limit) {
-        BatchView batch = BatchView.of(bytes, 0);
         return followsKafka()
-                && batch.recordCount() == 1
-                && batch.compression() != Compression.NONE
-                && batch.sizeBytes() <= 2L * limit + HEADER_ROOM;
+                && bytes.limit() >= RecordBatchLayout.HEADER_SIZE
+                && bytes.getInt(RecordBatchLayout.RECORD_COUNT) == 1
+                && bytes.limit() <= 2L * limit + HEADER_ROOM;
     }
 
     /**
@@ -365,7 +376,7 @@ public final class ProducerBatchChecks {
                 profile.inflates ? inflated : recordBytes + RECORD_OVERHEAD,
                 inflated,
                 MAX_RECORDS,
-                BatchLimits.MOST_HEADERS);
+                BatchLimits.MOST_HEADERS + (redriven ? ADDED_HEADERS : 0));
     }
 
     /** Kafka limits only the compressed size, so only the memory of this node bounds the rest. */

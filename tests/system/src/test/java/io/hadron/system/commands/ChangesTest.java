@@ -113,22 +113,11 @@ class ChangesTest {
         run("group", "next", "g", "--reject", "no");
         run("group", "next", "g", "--reject", "no");
         await().until(() -> run("peek", "dead").lines().size() == 4);
-        assertThat(run("dlq", "redrive", "p", "--to", "in").json().path("redriven").asInt(-1))
-                .as("without room for its address, a letter would reach the group too")
-                .isZero();
-        assertThat(
-                        run("dlq", "redrive", "p", "--to", "in", "--all-groups")
-                                .json()
-                                .path("redriven")
-                                .asInt())
+        assertThat(run("dlq", "redrive", "p", "--to", "in").json().path("redriven").asInt())
                 .isEqualTo(2);
 
         apply("Stream", "in", "maxRecordSize: 15KiB");
-        assertThat(run("dlq", "redrive", "g", "--all-groups").err())
-                .contains("raise the stream's maxRecordSize");
-        apply("Stream", "in", "maxRecordSize: 16KiB");
-        assertThat(run("dlq", "redrive", "g", "--all-groups").json().path("redriven").asInt())
-                .isOne();
+        assertThat(run("dlq", "redrive", "g").json().path("redriven").asInt()).isEqualTo(2);
         assertThat(run("peek", "in").out().split(full, -1)).hasSize(4);
     }
 
