@@ -79,4 +79,9 @@ public final class StoredTexts {
     public static boolean isLoopAtMax(InstanceInfo.Step step) {
         return step.who().isEmpty() && step.text().startsWith("the loop has reached its max of ");
     }
+
+    /** Tells whether a step parks a compensation that a cancellation has not called. */
+    public static boolean isUndecided(InstanceInfo.Step step) {
+        return step.who().isEmpty() && step.text().startsWith("undecided: the cancellation ");
+    }
 }

@@ -88,6 +88,12 @@ record InstanceAdvice(
     }
 
     private void addForParked(List<String> lines) {
+        InstanceInfo.Step undecided = Stages.undecided(info()).orElse(null);
+        if (undecided != null) {
+            lines.add("To run " + undecided.stage() + ": " + command("retry"));
+            lines.add("To let the work stand: " + command("cancel") + " --abandon");
+            return;
+        }
         if (hasReason(StepCause.EVENT_NOT_KEPT)) {
             lines.add(
                     "The event came before feature level 13, so its value was not kept. At that level (hadron cluster upgrade), cancel the instance and publish the event again.");

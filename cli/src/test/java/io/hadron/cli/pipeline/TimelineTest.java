@@ -60,6 +60,19 @@ class TimelineTest {
     }
 
     @Test
+    void anUndecidedCompensationOffersBothChoicesUntilItHasRun() {
+        List<Stage> stages = List.of(stage("refund", "PARKED", "", null));
+        Step asked = step("PARKED", "refund", 0, "undecided: the cancellation stopped mail", null);
+        assertThat(text("k", stages, asked))
+                .contains(
+                        "To run refund: hadron pipeline retry shop/p 0/1",
+                        "To let the work stand: hadron pipeline cancel shop/p 0/1 --abandon")
+                .doesNotContain("Next:");
+        assertThat(text("k", stages, asked, step("PARKED", "refund", 1, "", null)))
+                .contains("Next: hadron pipeline retry shop/p 0/1");
+    }
+
+    @Test
     void adviceGuessesNeitherKeyNorType() {
         assertThat(
                         List.of(

@@ -168,7 +168,8 @@ public interface PipelineAdmin {
 
     /**
      * Retries all instances that are parked at a stage; at any stage if it is empty. They run
-     * within the pipeline's {@code maxParallel}.
+     * within the pipeline's {@code maxParallel}. A compensation that a cancellation has left
+     * undecided stays parked.
      *
      * @return their number
      */
@@ -185,7 +186,8 @@ public interface PipelineAdmin {
     /**
      * Cancels an open instance, and runs the {@code onFailure} stages of the stages that this
      * stops, also in its children. Running attempts end first. The call does not wait for either.
-     * An instance that nothing can compensate ends at once.
+     * An instance that nothing can compensate ends at once. A compensation of finished work that
+     * lists no stopped stage is parked: {@link #retry} runs it, and {@link #abandon} does not.
      *
      * @throws io.hadron.client.HadronException.Conflict if the instance has ended otherwise
      */

@@ -151,6 +151,8 @@ record InstanceOrder(
         while (parked.size() < ORDERS_PER_REQUEST && all.hasNext()) {
             parked.add(all.next());
         }
+        // A retry after an outage must not refund shipped orders along the way.
+        boolean retries = order == Order.RETRY || order == Order.RETRY_LATEST;
         long listBytes = 0;
         for (long offset : parked) {
             if (listBytes > PipelineOperations.LIST_BYTES_PER_REQUEST
@@ -162,6 +164,7 @@ record InstanceOrder(
             listBytes += instance == null ? 0 : instance.listBytes();
             if (instance != null
                     && (stage.isEmpty() || instance.isAt(stage, true))
+                    && !(retries && instance.isUndecided())
                     && step(order, instance) instanceof PipelineOutcome.Unfit(String reason, _)) {
                 if (response.getUnfit() == 0) {
                     response.setUnfitReason(name(offset) + ": " + reason);

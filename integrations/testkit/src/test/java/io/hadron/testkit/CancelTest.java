@@ -101,6 +101,62 @@ class CancelTest extends LocalTest {
         assertThat(calls).hasSize(cancels ? 1 : 0);
     }
 
+    /** Returns an order that is shipped, and waits for its arrival. */
+    private String shippedOrder(String fields, String furtherStage) {
+        pipeline(
+                """
+                triggers: [go], %s stages: [{name: charge, outputs: [{name: o}]},
+                  {name: ship, after: [charge]}, {name: arrival, after: [ship], await: {types: [ok]}},
+                  {name: survey, after: [arrival]},
+                  {name: refund, onFailure: [ship], dependencies: [charge.o]}%s]\
+                """
+                        .formatted(fields, furtherStage));
+        chargeAndRefund("p");
+        work("ship", _ -> StageOutcome.done());
+        return order();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cancel, 0", "cancel, 1", "event, 1", "timeout, 1"})
+    void anOperatorDecidesOnARefundThatListsNoStoppedStage(String how, int refunds) {
+        String id = shippedOrder("cancelOn: [stop], timeout: 2d,", "");
+        switch (how) {
+            case "cancel" -> admin.cancel("p", id);
+            case "event" -> hadron.publish("in", Event.ofType("stop", "{}").key("k"));
+            default -> hadron.advance(Duration.ofDays(3));
+        }
+        assertThat(state(id)).isEqualTo("PARKED");
+        assertThat(admin.retryParked("p", "") + admin.retryParked("p", "refund")).isZero();
+
+        if (refunds > 0) {
+            admin.retry("p", id);
+        } else {
+            admin.abandon("p", id);
+        }
+
+        assertThat(state(id)).isEqualTo("CANCELLED");
+        assertThat(calls).hasSize(refunds);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    arrival, survey | CANCELLED
+                    survey          | PARKED
+                    ship, arrival   | PARKED
+                    """)
+    void theWorkStandsIfTheOpenStageHasACompensationThatSaysSo(String listed, String end) {
+        String id = shippedOrder("", ", {name: keep, onFailure: [" + listed + "], undoes: []}");
+        work("keep", _ -> StageOutcome.done());
+
+        admin.cancel("p", id);
+
+        assertThat(state(id)).isEqualTo(end);
+        assertThat(calls).isEmpty();
+    }
+
     @Test
     void withoutACompensationAStageOfUnknownOutcomeDoesNotRunAgain() {
         pipeline("stages: [{name: ship, retry: {onUnknown: park}, outputs: [{name: o}]}]");

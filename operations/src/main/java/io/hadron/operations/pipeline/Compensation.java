@@ -16,6 +16,10 @@ final class Compensation {
         if (info.ended() != null) {
             return ended(info);
         }
+        InstanceInfo.Step undecided = Stages.undecided(info).orElse(null);
+        if (undecided != null) {
+            return "is parked at " + undecided.stage() + ", " + undecided.text() + ".";
+        }
         String unknown = String.join(", ", Stages.uncertain(details));
         if (!unknown.isEmpty()) {
             return "is parked at "

@@ -42,7 +42,10 @@ public record InstanceOrders(Call call, String name) {
             case InstanceChoice.Parked(String stage) when latest ->
                     revised(admin().retryParkedLatest(name, stage));
             case InstanceChoice.Parked(String stage) ->
-                    retried(parked("can only be cancelled", admin().retryParked(name, stage)));
+                    retried(
+                            parked(
+                                    "are undecided and need their id, or can only be cancelled",
+                                    admin().retryParked(name, stage)));
             case InstanceChoice.ParkedFor chosen when latest -> revised(retryLatest(chosen));
             case InstanceChoice.ParkedFor chosen ->
                     retried(change(chosen, id -> admin().retry(name, id)));

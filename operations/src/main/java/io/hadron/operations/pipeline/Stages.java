@@ -2,7 +2,9 @@ package io.hadron.operations.pipeline;
 
 import io.hadron.client.admin.InstanceDetails;
 import io.hadron.client.admin.InstanceInfo;
+import io.hadron.operations.StoredTexts;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds the stages at which an instance stands. */
@@ -52,6 +54,14 @@ public final class Stages {
         return parked(details.info()).stream()
                 .filter(stage -> details.task(stage).uncertain())
                 .toList();
+    }
+
+    /** Returns the step that has parked a compensation until an operator decides on it. */
+    public static Optional<InstanceInfo.Step> undecided(InstanceInfo info) {
+        return info.timeline().reversed().stream()
+                .filter(step -> step.kind().equals("PARKED"))
+                .findFirst()
+                .filter(step -> StoredTexts.isUndecided(step) && parked(info).contains(step.stage()));
     }
 
     /** Returns the last reason at a stage; empty = at the parked stages, or else at any. */

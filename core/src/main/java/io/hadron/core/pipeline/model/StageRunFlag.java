@@ -15,7 +15,7 @@ public enum StageRunFlag {
     RESOLVED(32),
     /** The run is parked only until its instance may become a dead letter. */
     LETTER(64),
-    /** A compensation that runs without an absent input if an operator retries it. */
+    /** A compensation that lacks an input or a call, and runs if an operator retries it. */
     WITHHELD(128),
     /** The result came while the run was parked. */
     REOPENED(256),

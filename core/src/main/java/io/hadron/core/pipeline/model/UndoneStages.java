@@ -36,6 +36,21 @@ public record UndoneStages(PipelineSpec spec, WorkflowGraph graph) {
         return work;
     }
 
+    /**
+     * As {@link #by}, unless that finds no work for any compensation. One without {@code undoes} is
+     * then presumed to undo the work before the stages that it names.
+     */
+    public List<Integer> presumablyBy(int stage) {
+        if (!isUndeclared(stage)
+                || !mayUndo(stage)
+                || graph.order.stream().anyMatch(other -> !by(other).isEmpty())) {
+            return by(stage);
+        }
+        BitSet before = new BitSet();
+        graph.node(stage).named().forEach(named -> before.or(spec.past(named)));
+        return before.stream().filter(this::isWork).boxed().toList();
+    }
+
     /** Tells whether a stage is a compensation that does not say what it undoes. */
     public boolean isUndeclared(int stage) {
         return graph.recovering.get(stage)

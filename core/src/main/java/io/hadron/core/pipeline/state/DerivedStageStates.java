@@ -1,6 +1,7 @@
 package io.hadron.core.pipeline.state;
 
 import io.hadron.core.model.StageSpec;
+import io.hadron.core.pipeline.model.StageRunFlag;
 import io.hadron.core.pipeline.model.WorkflowGraph;
 import io.hadron.core.pipeline.model.WorkflowGraph.Source;
 import io.hadron.core.pipeline.state.StageRun.State;
@@ -129,6 +130,17 @@ public final class DerivedStageStates {
                 .anyMatch(named ->
                         states[named] == State.FAILED
                                 || (states[named] == State.STOPPED && instance.cancels(named)));
+    }
+
+    /** Tells whether a stage is parked as an {@link UncalledCompensation}, and has never run. */
+    public boolean isUndecided(int stage) {
+        StageRun run = instance.runs[stage];
+        return run != null
+                && run.state == State.PARKED
+                && run.is(StageRunFlag.WITHHELD)
+                && run.attempts == 0
+                && run.child == null
+                && !isCalled(stage);
     }
 
     private boolean hasEnded(int stage) {

@@ -71,10 +71,13 @@ public final class OrderApplier {
                     released.add(loops.release(run));
                 } else if (anew.get(run.stage)) {
                     pipeline.forget(run);
+                    // No wait keeps its place, but a withheld one would otherwise never begin.
+                    boolean withheld =
+                            run.is(StageRunFlag.WITHHELD) && change.to().equals(change.from());
                     if (run.tasks().stream()
                                     .anyMatch(
                                             task -> task.lastingMarks() != 0 || task.child != null)
-                            && change.keepsPlace(run.stage)) {
+                            && (withheld || change.keepsPlace(run.stage))) {
                         remembered.add(run);
                     }
                 } else {

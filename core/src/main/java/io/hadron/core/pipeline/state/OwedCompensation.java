@@ -66,7 +66,7 @@ record OwedCompensation(PipelineInstance instance, DerivedStageStates states) {
                 : null;
     }
 
-    private boolean staysDone(int work, List<Source> needs) {
+    boolean staysDone(int work, List<Source> needs) {
         return !graph().recovering.get(work)
                 && gets(needs, work)
                 && graph().recovering.stream()

@@ -8,6 +8,7 @@ import io.hadron.core.pipeline.model.TimelineNote;
 import io.hadron.core.pipeline.model.WorkflowGraph;
 import io.hadron.core.pipeline.state.StageRun.State;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 
 /** Moves one unpacked instance of a workflow on, at one time. Part of the stored format. */
@@ -17,6 +18,12 @@ record WorkflowAdvancer(PartitionPipeline pipeline, PipelineInstance instance, l
         for (StageRun run : instance.runs) {
             if (run instanceof FanOutStageRun each) {
                 beginItems(each);
+            } else if (run != null && isRetriedStandIn(run)) {
+                pipeline.forget(run);
+                begin(run.stage);
+                Objects.requireNonNull(instance.runs[run.stage])
+                        .tasks()
+                        .forEach(task -> task.set(StageRunFlag.WITHHELD, true));
             } else if (run != null) {
                 beginPending(run);
             }
@@ -50,6 +57,13 @@ record WorkflowAdvancer(PartitionPipeline pipeline, PipelineInstance instance, l
 
     private WorkflowGraph graph() {
         return instance.graph.flow;
+    }
+
+    /** A withheld stage is parked as one task, even if it has items or is a wait. */
+    private static boolean isRetriedStandIn(StageRun run) {
+        return run.state == State.PENDING
+                && run.is(StageRunFlag.WITHHELD)
+                && (run.spec().each() != null || run.spec().await() != null);
     }
 
     private boolean parkUnhandled(DerivedStageStates states) {
@@ -124,7 +138,7 @@ record WorkflowAdvancer(PartitionPipeline pipeline, PipelineInstance instance, l
         return changed;
     }
 
-    /** Leaves it to an operator whether a compensation runs without an absent input. */
+    /** Leaves it to an operator whether a compensation runs that lacks an input or a call. */
     private boolean parkWithheld(DerivedStageStates states) {
         if (!pipeline.rules.tracksUnknownOutcomes() || !states.allEnded()) {
             return false;
@@ -133,18 +147,26 @@ record WorkflowAdvancer(PartitionPipeline pipeline, PipelineInstance instance, l
             WorkflowGraph.Source absent = new OwedCompensation(instance, states).withheld(stage);
             if (absent != null) {
                 StageSpec work = instance.graph.stage(absent.stage());
-                StageRun run = newRun(stage);
-                run.set(StageRunFlag.WITHHELD, true);
                 String reason =
                         work.name()
                                 + " is not undone, because its output "
                                 + work.outputs().get(absent.output()).name()
                                 + " is absent; a retry runs this stage without that input";
-                pipeline.park(run, atMs, TimelineNote.shorten(reason).intern());
+                withhold(stage, reason);
                 return true;
             }
         }
-        return false;
+        UncalledCompensation.Question open = new UncalledCompensation(instance, states).find();
+        if (open != null) {
+            withhold(open.handler(), open.reason());
+        }
+        return open != null;
+    }
+
+    private void withhold(int stage, String reason) {
+        StageRun run = newRun(stage);
+        run.set(StageRunFlag.WITHHELD, true);
+        pipeline.park(run, atMs, TimelineNote.shorten(reason).intern());
     }
 
     private void begin(int stage) {

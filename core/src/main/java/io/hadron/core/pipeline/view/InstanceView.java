@@ -171,6 +171,13 @@ public final class InstanceView {
         return instance.flow() != null && instance.flow().isCancelling();
     }
 
+    /** Tells whether an operator must decide on a compensation that the cancel has not called. */
+    public boolean isUndecided() {
+        return isCancelling()
+                && IntStream.range(0, graph().size())
+                        .anyMatch(new DerivedStageStates(unpacked())::isUndecided);
+    }
+
     public List<Stage> stages() {
         StageViews views = new StageViews(unpacked(), new DerivedStageStates(unpacked()));
         return IntStream.range(0, instance.graph().size()).mapToObj(views::stage).toList();
