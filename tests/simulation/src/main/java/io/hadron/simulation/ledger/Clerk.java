@@ -189,7 +189,26 @@ final class Clerk {
         }
     }
 
+    /** Lets the charge of a shipped order stand, and undoes all other work. */
+    private void decide(ShopPartition partition, InstanceView instance, StageSpec stage) {
+        boolean refund = stage.name().equals(ShopGraph.REFUND);
+        int ship = instance.graph().spec().stageIndex(ShopGraph.SHIP);
+        if (refund && instance.stages().get(ship).state() == StageState.DONE) {
+            shop.scene.reached(ShopSituation.UNDECIDED_REFUND_ABANDONED);
+            send(partition, request(PipelineOrder.ORDER_CANCEL, instance).setAbandon(true));
+            return;
+        }
+        if (refund) {
+            shop.scene.reached(ShopSituation.UNDECIDED_REFUND_RUN);
+        }
+        send(partition, request(PipelineOrder.ORDER_RETRY, instance).setStage(stage.name()));
+    }
+
     private void unpark(ShopPartition partition, InstanceView instance, StageSpec stage) {
+        if (instance.isUndecided()) {
+            decide(partition, instance, stage);
+            return;
+        }
         if (shop.plan.muteCarrier() && stage.name().equals(ShopGraph.SHIP)) {
             shop.scene.reached(ShopSituation.SHIPMENT_PARKED_BY_DEFAULT);
         }
@@ -201,6 +220,8 @@ final class Clerk {
         } else if (resolvable && dice.chance(0.6)) {
             resolve(partition, instance, stage);
         } else {
+            // A retry of all stages that a cancellation overtakes would choose the refund.
+            boolean alone = shop.graph.hasUnlistedAside();
             send(
                     partition,
                     request(
@@ -208,7 +229,7 @@ final class Clerk {
                                             ? PipelineOrder.ORDER_RETRY_LATEST
                                             : PipelineOrder.ORDER_RETRY,
                                     instance)
-                            .setStage(dice.chance(0.5) ? stage.name() : ""));
+                            .setStage(dice.chance(0.5) || alone ? stage.name() : ""));
         }
     }
 

@@ -161,6 +161,7 @@ final class LoopGraph {
         if (dice.chance(0.6)) {
             Draft undo = new Draft(UNDO);
             stages.stream().skip(first).map(StageSpec::name).forEach(undo.onFailure::add);
+            undo.undoes = List.of();
             undo.add();
         }
     }

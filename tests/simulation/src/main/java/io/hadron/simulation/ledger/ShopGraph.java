@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Draws a workflow around charge, ship and refund. It follows the guide's advice, so an unbalanced
- * order is the broker's fault: the refund names every stage from the charge to the shipment. A
- * careful author also says for each stage whether an unknown outcome is parked or looked up.
+ * order is the broker's fault: the refund names every stage between the charge and the shipment,
+ * and mostly the shipment too. A careful author also says for each stage whether an unknown outcome
+ * is parked or looked up.
  */
 final class ShopGraph {
     static final String TRIGGER = "order.created";
@@ -53,6 +54,7 @@ final class ShopGraph {
     private final boolean hasty;
     private final List<Draft> drafts = new ArrayList<>();
     private final PipelineSpec spec;
+    private boolean unlistedAside;
 
     /**
      * @param level a lower feature level gives the same graph without the newer fields
@@ -75,6 +77,7 @@ final class ShopGraph {
                         safeguard(0.4) ? List.of(WITHDRAWAL) : List.of(),
                         safeguard(0.4) && waits ? Duration.ofMinutes(10) : null,
                         null);
+        // A plan warns that a dead letter of an unlisted shipment leaves the charge.
         this.spec =
                 new PipelineSpec(
                         WorkflowPlan.INPUT.name(),
@@ -83,7 +86,9 @@ final class ShopGraph {
                         dice.chance(0.2) ? Ordering.KEY : Ordering.NONE,
                         new StartPosition.First(),
                         PipelineSpec.DEFAULT_HISTORY,
-                        dice.chance(0.3) ? WorkflowPlan.RESULTS.name() : null,
+                        dice.chance(0.3) && !plan.unlistedShip()
+                                ? WorkflowPlan.RESULTS.name()
+                                : null,
                         stages,
                         dice.chance(0.5) && !plan.defaults(),
                         events);
@@ -128,6 +133,11 @@ final class ShopGraph {
                 spec.events());
     }
 
+    /** Tells whether a stage that the refund does not list can be open after the shipment. */
+    boolean hasUnlistedAside() {
+        return unlistedAside;
+    }
+
     /** Tells whether a slow network can exceed the time limit of an attempt. */
     boolean isHasty() {
         return hasty;
@@ -164,6 +174,9 @@ final class ShopGraph {
         guarded.stream()
                 .filter(stage -> !stage.onFailure.isEmpty() && dice.chance(0.5))
                 .forEach(stage -> refund.after.add(stage.name));
+        if (plan.unlistedShip() && refund.onFailure.size() > 1) {
+            refund.onFailure.remove(SHIP);
+        }
         charge.parks = safeguards;
         ship.parks = safeguards;
         if (dice.chance(0.15)) {
@@ -186,6 +199,8 @@ final class ShopGraph {
                             "reply.aside");
             if (dice.chance(0.6) && seesLabel) {
                 refund.onFailure.add(aside.name);
+            } else {
+                unlistedAside = true;
             }
         } else if (dice.chance(0.35)) {
             ship.parks = false;

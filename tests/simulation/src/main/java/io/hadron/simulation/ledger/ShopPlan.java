@@ -15,6 +15,7 @@ import java.time.Duration;
  * @param longPause an operator pauses the workflow for longer than that
  * @param muteCarrier the carrier takes each parcel, but its answers are lost until the attempts are
  *     used up
+ * @param unlistedShip the refund lists only the stages between the charge and the shipment
  */
 record ShopPlan(
         boolean defaults,
@@ -22,12 +23,13 @@ record ShopPlan(
         boolean awaitsExpiry,
         boolean shortWithin,
         boolean longPause,
-        boolean muteCarrier) {
+        boolean muteCarrier,
+        boolean unlistedShip) {
     /** Stands for days. */
     static final Duration SHORT_TIME = Duration.ofSeconds(1);
 
     /** The author has read every warning, and has written the options. */
-    static final ShopPlan CAREFUL = new ShopPlan(false, false, false, false, false, false);
+    static final ShopPlan CAREFUL = new ShopPlan(false, false, false, false, false, false, false);
 
     static ShopPlan ofDefaults(Dice dice, Load load) {
         // The checks of a disaster count the ended instances, which a short retention removes.
@@ -40,6 +42,7 @@ record ShopPlan(
                 shortRetention && dice.chance(0.15),
                 shortWithin,
                 shortWithin || (shortRetention && dice.chance(0.6)),
-                dice.chance(0.25));
+                dice.chance(0.25),
+                stays && dice.chance(0.15));
     }
 }

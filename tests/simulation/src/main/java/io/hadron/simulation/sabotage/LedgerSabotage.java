@@ -8,6 +8,7 @@ import io.hadron.core.model.Retention;
 import io.hadron.core.model.StageSpec;
 import io.hadron.proto.wire.TaskReport;
 import java.time.Duration;
+import java.util.List;
 
 /** Plants the bugs that the ledger must find, in the manner of {@link WorkflowSabotage}. */
 public final class LedgerSabotage {
@@ -96,7 +97,32 @@ public final class LedgerSabotage {
                                 : events.dedupe()));
     }
 
+    private static StageSpec undoingNothing(StageSpec stage) {
+        return new StageSpec(
+                stage.name(),
+                stage.after(),
+                stage.dependencies(),
+                stage.outputs(),
+                stage.timeout(),
+                stage.maxAttempts(),
+                stage.backoff(),
+                stage.await(),
+                stage.each(),
+                stage.onFailure(),
+                stage.uses(),
+                stage.onUnknown(),
+                stage.within(),
+                stage.repeat(),
+                stage.call(),
+                stage.limit(),
+                List.of());
+    }
+
     private static StageSpec stage(PlantedBug bug, StageSpec stage) {
+        if (bug == PlantedBug.LEDGER_DEFAULT_UNCALLED_REFUND_SKIPPED
+                && !stage.onFailure().isEmpty()) {
+            return undoingNothing(stage);
+        }
         boolean fails =
                 bug == PlantedBug.LEDGER_UNKNOWN_IS_FAILED
                         || bug == PlantedBug.LEDGER_DEFAULT_UNKNOWN_IS_FAILED;

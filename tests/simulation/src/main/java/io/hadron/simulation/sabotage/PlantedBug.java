@@ -254,6 +254,8 @@ public enum PlantedBug {
     LEDGER_DEFAULT_REPEAT_STARTS_AGAIN("ledger W2, ledger W3"),
     /** A plain cancellation abandons its instance. */
     LEDGER_DEFAULT_CANCEL_ABANDONS("ledger W3"),
+    /** A cancellation passes over a refund that lists none of the stopped stages. */
+    LEDGER_DEFAULT_UNCALLED_REFUND_SKIPPED("ledger W3"),
     /** Age deletes the records that a pipeline has not read. */
     LEDGER_DEFAULT_AGE_DELETES_UNFINISHED("ledger W7"),
     /** An output does not inherit the key of its instance. */
