@@ -158,6 +158,28 @@ class CancelTest extends LocalTest {
     }
 
     @Test
+    void aCancellingEventGetsTheInvoiceOfAChargeWhoseAnswerWasLost() {
+        pipeline(
+                """
+                triggers: [go], cancelOn: [stop], stages: [
+                  {name: charge, outputs: [{name: o, stream: out}]},
+                  {name: month, after: [charge], await: {timeout: 30d}}]\
+                """);
+        work(
+                "charge",
+                task ->
+                        task.cancelling()
+                                ? output("invoice")
+                                : StageOutcome.retryLater(Duration.ofHours(1)));
+        String id = order();
+
+        hadron.publish("in", Event.ofType("stop", "{}").key("k"));
+
+        assertThat(state(id)).isEqualTo("CANCELLED");
+        assertThat(values("out")).containsExactly("invoice");
+    }
+
+    @Test
     void withoutACompensationAStageOfUnknownOutcomeDoesNotRunAgain() {
         pipeline("stages: [{name: ship, retry: {onUnknown: park}, outputs: [{name: o}]}]");
         work(

@@ -159,10 +159,17 @@ final class TaskDispatcher {
                 && offer.worker.takesDue
                 && state.rules().takesAhead()
                 && spec.maxAttempts() > 1
-                && !spec.parksUnknown()
-                && !offer.run.instance.mayBeUndone()
+                && !isDoubtTracked(offer.run)
                 && spec.timeout().toMillis() >= SHORTEST_AHEAD_MS
                 && offer.bytes <= PipelineLimits.DEMAND_BYTES;
+    }
+
+    /** Tells whether the log must show that a worker may have begun the task. */
+    private static boolean isDoubtTracked(StageRun run) {
+        PipelineInstance instance = run.instance;
+        return run.spec().parksUnknown()
+                || instance.mayBeUndone()
+                || (instance.graph().flow.cancelsItself && instance.owesOutputs(run.stage()));
     }
 
     private @Nullable StageRun firstFor(ConnectedWorker worker, StageQueue queue) {
@@ -206,7 +213,7 @@ final class TaskDispatcher {
         boolean confirm = limited || run.attempts() > 0 || run.wasOffered() || run.mayBeAtWorker();
         boolean watched =
                 state.rules().tracksUnknownOutcomes()
-                        && (run.spec().parksUnknown() || instance.mayBeUndone())
+                        && isDoubtTracked(run)
                         && !instance.graph().flow.recovering.get(run.stage());
         confirm |= watched && worker.pulls();
         offer.unlogged = !state.rules().tracksUnknownOutcomes() || (!confirm && !watched);

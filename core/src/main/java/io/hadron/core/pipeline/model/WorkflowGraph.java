@@ -43,6 +43,9 @@ public final class WorkflowGraph {
     public final boolean isWorkflow;
     public final boolean findsByKey;
 
+    /** An event or the timeout can cancel an instance. */
+    public final boolean cancelsItself;
+
     /** All stages, each after its predecessors. */
     public final List<Integer> order = new ArrayList<>();
 
@@ -84,6 +87,7 @@ public final class WorkflowGraph {
         nodes = spec.stages().stream().map(stage -> nodeOf(spec, stage)).toList();
         awaited = spec.stages().stream().map(WorkflowGraph::typesOf).toList();
         cancelOn = spec.events().cancelOn().stream().map(TypePattern::parse).toList();
+        cancelsItself = !cancelOn.isEmpty() || spec.end().timeout() != null;
         awaited.forEach(eventTypes::addAll);
         eventTypes.addAll(spec.events().cancelOn());
         BitSet seen = new BitSet();

@@ -327,22 +327,28 @@ public final class PipelineInstance {
 
     /**
      * Tells whether a stage without {@code onUnknown} parks an unknown outcome, since a
-     * compensation or a caller would take it for a failure.
+     * compensation or a caller would take it for a failure, or a cancellation would drop its outputs.
      */
     boolean parksByDefault(int stage) {
+        return hasSafeDefault(stage) && (mayBeUndone() || (cancels(stage) && owesOutputs(stage)));
+    }
+
+    /** Tells whether a cancellation waits for the outputs that a begun stage publishes. */
+    public boolean owesOutputs(int stage) {
+        return hasSafeDefault(stage) && !graph.stage(stage).streams().isEmpty();
+    }
+
+    private boolean hasSafeDefault(int stage) {
         StageSpec spec = graph.stage(stage);
         return graph.rules.hasSafeDefaults()
                 && spec.onUnknown() == OnUnknown.DEFAULT
-                && spec.hasWorker()
-                && mayBeUndone();
+                && spec.hasWorker();
     }
 
-    /** Tells whether the instance has begun, and has something that a cancellation must undo. */
+    /** Tells whether the instance has begun, and a cancellation must undo or await something. */
     public boolean canCompensate() {
         return flow != null
-                && (mayBeUndone()
-                        || tasks().stream()
-                                .anyMatch(task -> task.awaitsResult() || task.isCalling()))
+                && (mayBeUndone() || tasks().stream().anyMatch(StageRun::holdsCancellation))
                 && !truncated
                 && !(tasks().isEmpty() && flow.loops().isEmpty());
     }

@@ -274,6 +274,11 @@ public sealed class StageRun permits FanOutStageRun {
                         || (instance.cancels(stage) && instance.owesOutcome(stage)));
     }
 
+    /** Tells whether a cancellation waits for the run, even if nothing can be undone. */
+    boolean holdsCancellation() {
+        return awaitsResult() || isCalling() || (isUncertain() && instance.owesOutputs(stage));
+    }
+
     /** Returns the marks that outlast a retry. */
     char lastingMarks() {
         return (char)
