@@ -181,6 +181,34 @@ class DocumentDefaultsTest {
     }
 
     @Test
+    void anUpgradeLetsStoredSourcesHoldTheirInputButNoJobThatMayHaveEnded() {
+        start(OLD);
+        apply(
+                LOG,
+                TABLE,
+                document(
+                        "Connector",
+                        "x",
+                        "source: changes, output: table, config: {stream: log, id: a, revision: b}"),
+                document("Job", "x", "run: wordcount, source: stream, config: {stream: log}"));
+        var log = stored("Stream/default/log").id();
+        assertThat(state.groupsOf(log)).isEmpty();
+
+        raise(FeatureLevel.SAFE_DEFAULTS);
+
+        ObjectRef source = ObjectRef.parse("Connector/default/x");
+        assertThat(state.groupsOf(log))
+                .map(hold -> Owned.ownerOrSelf(hold.ref()))
+                .containsExactly(source);
+        List<ObjectRef> gone = List.of(source);
+        run(
+                ApplyChangeSet.of(
+                        ChangeSet.deletion("", gone, ChangeSet.Options.NONE.allowing(gone)),
+                        3_000));
+        assertThat(state.groupsOf(log)).isEmpty();
+    }
+
+    @Test
     void anUpgradeOrdersStoredObjectsAndLeavesThemWithTheirBranch() {
         start(OLD);
         String[] documents = readersOf("table", TABLE);

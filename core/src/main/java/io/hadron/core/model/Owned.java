@@ -28,7 +28,7 @@ public enum Owned {
     RESULTS,
     /** A stream with the revisions that a source of type {@code changes} has passed on. */
     TABLE,
-    /** The group of a sink on its input. */
+    /** The group of a sink on its input. A source may have a {@link SourceHold} of this name. */
     INPUT,
     /** An OutTable stream with the message of a rate limit, and its group. */
     RATE,

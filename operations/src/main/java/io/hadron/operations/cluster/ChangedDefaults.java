@@ -153,8 +153,8 @@ final class ChangedDefaults {
             case GroupSpec group -> checkGroup(ref, group);
             case PipelineSpec pipeline -> checkPipeline(ref, pipeline);
             case WorkSpec work -> {
-                String input = work.input();
-                if (input != null) {
+                String input = work.reads();
+                if (input != null && ref.kind() == Kind.CONNECTOR) {
                     checkHeld(ref, new ObjectName(input));
                 }
             }

@@ -3,6 +3,7 @@ package io.hadron.server.api;
 import io.hadron.control.session.Payload;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.OwnLetters;
@@ -12,6 +13,7 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.proto.batch.BatchCodec;
 import io.hadron.proto.batch.BatchReader;
 import io.hadron.proto.batch.BatchView;
+import io.hadron.proto.wire.GroupSeekRequest;
 import io.hadron.proto.wire.ProduceRequest;
 import io.hadron.proto.wire.SubscribeRequest;
 import io.hadron.proto.wire.TxBatch;
@@ -136,6 +138,16 @@ final class DataOrders {
         } catch (RuntimeException _) {
             return false; // it unpacks to more than a cancellation, or the partition refuses it
         }
+    }
+
+    /** Workers move the hold of a source every few seconds, which is traffic, and no order. */
+    static boolean movesHold(Object request, MetadataView view) {
+        return request instanceof GroupSeekRequest seek
+                && Owned.part(seek.getName()) == Owned.INPUT
+                && Names.namespaceProblem(seek.getNamespace()) == null
+                && Owned.owner(seek.getNamespace(), seek.getName()) instanceof ObjectRef owner
+                && view.object(owner) instanceof SchemaObject.WorkInfo work
+                && work.spec().source() != null;
     }
 
     /** Returns the groups and pipelines whose dead letters go to a stream. */

@@ -60,6 +60,9 @@ final class DoorAudit {
             opened(caller, operation, request, source);
             return reply;
         }
+        if (DataOrders.movesHold(request, metadata.get())) {
+            return reply;
+        }
         AuditSubject subject = source.in(metadata.get());
         String method = operation.name();
         return new Reply<>() {

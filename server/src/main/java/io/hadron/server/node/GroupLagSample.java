@@ -9,6 +9,7 @@ import io.hadron.core.model.Names;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.RedriveMarks;
 import io.hadron.core.model.SchemaObject.GroupInfo;
+import io.hadron.core.model.SourceHold;
 import io.hadron.server.api.kafkagroup.KafkaGroupHost;
 import io.hadron.server.metrics.GroupLag;
 import java.util.ArrayList;
@@ -61,6 +62,7 @@ final class GroupLagSample implements Supplier<List<GroupLag>> {
             // The lag of a following group includes delayed messages, and would raise alerts.
             if (!isRedrive(view, group)
                     && !group.spec().mirror()
+                    && !SourceHold.isOfJob(group.ref())
                     && !group.spec().stream().isOwned()) {
                 questions.put(
                         group, ask(group, byStream.getOrDefault(group.streamId(), List.of())));

@@ -200,6 +200,8 @@ class WorkRightsTest {
                                 Needs.stream(Right.CONSUME, "shop/orders"),
                                 Needs.stream(Right.CONSUME, "shop/plugin~code~1~chunks"),
                                 Needs.stream(Right.CONSUME, "shop/workers~locks"),
+                                Needs.group(Right.MANAGE, "shop", "job~old~1~input"),
+                                Needs.deletion(ObjectRef.parse("Group/shop/job~young~1~input")),
                                 Needs.deletion(ObjectRef.parse("Job/shop/old"))))
                 .allMatch(needs -> worker.refusal(needs) == null);
         assertThat(
@@ -215,6 +217,7 @@ class WorkRightsTest {
                                 Needs.stream(Right.MANAGE, "shop/workers~locks"),
                                 Needs.stream(Right.VIEW, "No Name/job~a~1~seen"),
                                 Needs.group(Right.GROUPS, "shop", "billing"),
+                                Needs.group(Right.MANAGE, "shop", "connector~hook~1~input"),
                                 Needs.pausing("shop", "connector~inbox~1~tasks"),
                                 Needs.deletion(ObjectRef.parse("Job/shop/young"))))
                 .noneMatch(needs -> worker.refusal(needs) == null);

@@ -15,8 +15,11 @@ import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.BuiltInRoles;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.IssuerSpec;
+import io.hadron.core.model.Kind;
+import io.hadron.core.model.Labels;
 import io.hadron.core.model.LinkSpec;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NamespaceSpec;
@@ -36,6 +39,7 @@ import io.hadron.core.model.SchemaObject.RoleInfo;
 import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
+import io.hadron.core.model.SourceHold;
 import io.hadron.core.model.Spec;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.WorkSpec;
@@ -133,6 +137,7 @@ final class ObjectApplier {
                 WorkInfo work = new WorkInfo(meta, ref.qualified(), spec);
                 editor.put(work);
                 upsertOwned(work);
+                addSourceHold(work);
                 yield work;
             }
             case LinkSpec spec -> {
@@ -158,6 +163,37 @@ final class ObjectApplier {
                         change(now, next);
                     }
                 });
+    }
+
+    /** Does nothing unless the object lacks a {@link SourceHold} that it may have. */
+    private void addSourceHold(WorkInfo owner) {
+        GroupSpec spec = SourceHold.specFor(owner.spec());
+        if (spec == null || editor.featureLevel() < FeatureLevel.SAFE_DEFAULTS) {
+            return;
+        }
+        ObjectRef ref = holdOf(owner);
+        if (editor.object(ref) == null) {
+            Target target = new Target(Labels.NONE, spec);
+            create(ref, OwnedTargets.created(editor, owner, ref, target), null);
+            editor.put(editor.counters().withSchemaVersion(editor.version()));
+        }
+    }
+
+    private static ObjectRef holdOf(WorkInfo source) {
+        return ObjectRef.group(source.owned(Owned.INPUT));
+    }
+
+    /**
+     * Gives stored connectors their holds, when the level rises and after a promotion. Stored jobs
+     * get none, since they may have ended long ago.
+     */
+    static void addSourceHolds(MetadataEditor editor, long timeMs) {
+        MetadataState state = editor.state();
+        ObjectApplier applier = new ObjectApplier(state, editor, ChangeSet.Options.NONE, timeMs);
+        state.work().stream()
+                .filter(work -> work.ref().kind() == Kind.CONNECTOR)
+                .forEach(applier::addSourceHold);
+        applier.finish();
     }
 
     /** Removes the groups before their streams. */
@@ -321,7 +357,13 @@ final class ObjectApplier {
                 }
                 editor.emit(new MetadataEvent.NamespaceDeleted(namespace));
             }
-            case WorkInfo work -> removeOwned(work, Set.of());
+            case WorkInfo work -> {
+                removeOwned(work, Set.of());
+                if (SourceHold.specFor(work.spec()) != null
+                        && editor.object(holdOf(work)) instanceof GroupInfo hold) {
+                    remove(hold);
+                }
+            }
             case StreamInfo stream -> partitions.remove(stream);
             case GroupInfo group -> {
                 partitions.remove(group);

@@ -81,6 +81,7 @@ final class PromotionApplier {
         }
         terms.emit();
         if (!mirrors.isEmpty()) {
+            ObjectApplier.addSourceHolds(editor, command.timeMs());
             // The objects had the ordering of their source, which may lack the default.
             for (AppliedChange ordered : new KeyOrderApplier(editor, command.timeMs()).apply()) {
                 changed.replaceAll(change -> change.ref().equals(ordered.ref()) ? ordered : change);

@@ -114,6 +114,7 @@ public final class Consequences {
                 }
                 GroupInfo input = state.group(work.owned(Owned.INPUT));
                 if (input != null
+                        && work.spec().source() == null
                         && (backlogs.apply(input).unfinished() > 0
                                 || !backlogs.apply(input).complete())) {
                     warn(

@@ -35,6 +35,7 @@ import io.hadron.core.model.SchemaObject.ScheduleInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.SchemaObject.WorkInfo;
 import io.hadron.core.model.Skips;
+import io.hadron.core.model.SourceHold;
 import io.hadron.core.model.Spec;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.WorkDefaults;
@@ -100,7 +101,7 @@ final class ObjectPlanner {
             return Optional.empty();
         }
         ObjectRef owner = Owned.owner(ref.namespace(), ref.name());
-        if (owner != null) {
+        if (owner != null && !SourceHold.isOfJob(ref)) {
             problem(
                     ProblemCode.PROTECTED,
                     Place.NONE,

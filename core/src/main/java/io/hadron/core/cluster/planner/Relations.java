@@ -20,6 +20,7 @@ import io.hadron.core.model.WorkSpec;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -109,7 +110,7 @@ final class Relations {
                         stream.place(),
                         Owned.ownerOrSelf(group.ref()) + " needs it",
                         "delete the "
-                                + (group.name().name().isOwned() ? "connector" : "group")
+                                + Owned.ownerOrSelf(group.ref()).kind().text().toLowerCase(Locale.ROOT)
                                 + " first, or give the new stream another name");
                 return;
             }

@@ -38,6 +38,7 @@ public final class ChangesTasks implements TaskHandler {
     private final ChangeRule rule;
     private final String input;
     private final StuckInput stuck;
+    private final InputHold hold;
 
     /** A turn that has lost its lease may still run beside its successor. */
     private final ReentrantLock tableLock = new ReentrantLock();
@@ -54,6 +55,7 @@ public final class ChangesTasks implements TaskHandler {
                         config.text("timeFormat", ""));
         input = scope.document().namespace() + "/" + scope.document().spec().reads();
         stuck = new StuckInput(scope, input);
+        hold = new InputHold(scope);
         table = new RevisionTable(scope.client(), scope.document().owned(Owned.TABLE));
         planner =
                 new PlanTurns(
@@ -140,6 +142,7 @@ public final class ChangesTasks implements TaskHandler {
         }
         stuck.note(behind);
         Place from = Place.at(id, offsets, histories, place.table());
+        turn.afterCommit(() -> hold.follow(offsets));
         if (behind.isEmpty()) {
             turn.schedule(from.task(), IDLE);
             return;

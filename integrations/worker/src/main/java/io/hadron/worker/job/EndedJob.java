@@ -6,6 +6,7 @@ import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Owned;
+import io.hadron.core.model.SourceHold;
 import io.hadron.operations.job.JobOperations;
 import io.hadron.operations.job.JobStreams;
 import io.hadron.operations.work.Document;
@@ -29,6 +30,7 @@ record EndedJob(Duration rest) implements TaskHandler {
 
     static EndedJob keepOrDelete(JobStreams streams, JobEnd end) {
         Document job = streams.job();
+        releaseInput(streams.client().admin(), job);
         long endedMs = Math.max(end.timeMs(), job.createdMs());
         Duration left = job.spec().keep().minusMillis(streams.nowMs() - endedMs);
         if (left.isPositive()) {
@@ -51,6 +53,20 @@ record EndedJob(Duration rest) implements TaskHandler {
             LOG.warn("Job {} has expired, but stays: {}", job.name(), refused.getMessage());
         }
         return new EndedJob(AFTER_REFUSAL);
+    }
+
+    private static void releaseInput(Admin admin, Document job) {
+        if (SourceHold.specFor(job.spec()) == null) {
+            return;
+        }
+        try {
+            // A deletion that finds nothing would leave a record in the audit trail at each visit.
+            var _ = admin.group(job.owned(Owned.INPUT));
+            ObjectRef hold = new ObjectRef("Group", job.namespace(), job.ownedName(Owned.INPUT));
+            admin.delete(List.of(hold), true);
+        } catch (HadronException.NotFound _) {
+            // It is released, or the job is older than the holds.
+        }
     }
 
     /** The jobs that the connectors of version 1.2 have submitted lack the label. */

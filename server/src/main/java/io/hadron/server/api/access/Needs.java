@@ -4,6 +4,7 @@ import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
+import io.hadron.core.model.SourceHold;
 import io.hadron.proto.wire.PipelineAt;
 import io.hadron.proto.wire.TxRequest;
 import java.util.Collection;
@@ -82,9 +83,15 @@ public sealed interface Needs {
         return object(isForAdmins(ref) ? Right.CLUSTER_ADMIN : Right.toChange(ref.kind()), ref);
     }
 
-    /** An owned stream goes only with its owner. Workers delete the jobs that have expired. */
+    /**
+     * An owned stream goes only with its owner. Workers delete the holds of ended jobs, and the
+     * jobs that have expired.
+     */
     static Needs deletion(ObjectRef ref) {
         ObjectRef whole = Objects.requireNonNullElse(OwnedNeeds.owner(Target.of(ref)), ref);
+        if (SourceHold.isOfJob(ref)) {
+            return change(whole).or(object(Right.WORK, whole));
+        }
         return whole.kind() == Kind.JOB ? change(whole).or(new OfExpiry(whole)) : change(whole);
     }
 

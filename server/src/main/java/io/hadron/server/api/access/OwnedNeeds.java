@@ -70,6 +70,9 @@ final class OwnedNeeds {
                 yield plugin ? author : worker;
             }
             case MANAGE -> {
+                if (part == Owned.INPUT && spec.source() != null) {
+                    yield author.or(worker); // workers move the hold of a source
+                }
                 if (plugin || part == Owned.INPUT) {
                     yield author;
                 }
