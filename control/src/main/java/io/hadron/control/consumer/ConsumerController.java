@@ -329,6 +329,21 @@ public final class ConsumerController implements LogListener, PartitionListener 
         log.shard().execute(() -> machines.forEach(LogMachine::queueFlush));
     }
 
+    /** Takes a {@link LetterHold}. The commit first brings the letters of earlier terms. */
+    public void holdLetters(long holder, Reply<Long> reply) {
+        afterCommit(
+                log.term(),
+                Reply.<Long>of(term -> groups.deadLetters.hold.take(holder, term, reply), reply::fail));
+    }
+
+    public void releaseLetters(long holder, Reply<Long> reply) {
+        if (isLeading()) {
+            groups.deadLetters.hold.release(holder, reply);
+        } else {
+            reply.fail(notLeading());
+        }
+    }
+
     /** Answers when all decisions of all machines so far are committed. */
     <T> void afterCommit(T answer, Reply<T> reply) {
         if (isLeading()) {

@@ -21,6 +21,7 @@ import io.hadron.core.partition.BatchInfo;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.wire.Failure;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -47,6 +48,8 @@ final class DeadLetterPublisher {
             StreamClock clock,
             Function<ObjectId, String> groupName) {}
 
+    final LetterHold hold;
+
     private final ReadablePartition partition;
     private final long controllerGroup;
     private final Services services;
@@ -62,6 +65,7 @@ final class DeadLetterPublisher {
         this.controllerGroup = controllerGroup;
         this.services = services;
         this.report = report;
+        this.hold = new LetterHold(partition.shard(), this::sendFirstLetters, this::isSending);
     }
 
     /** Queues a copy. Its outcome becomes an input of the machine. */
@@ -71,8 +75,27 @@ final class DeadLetterPublisher {
                         letter.group(),
                         group -> new LetterQueue(partition.place(), controllerGroup));
         if (queue.add(letter)) {
-            copy(letter);
+            copyUnlessHeld(letter);
         }
+    }
+
+    private void copyUnlessHeld(PublishDeadLetter letter) {
+        LetterQueue queue = queueOf(letter);
+        if (queue != null && !hold.stopsLetter()) {
+            copy(queue.begin());
+        }
+    }
+
+    private void sendFirstLetters() {
+        for (LetterQueue queue : List.copyOf(queues.values())) {
+            if (!queue.isSending()) {
+                copy(queue.begin());
+            }
+        }
+    }
+
+    private boolean isSending() {
+        return queues.values().stream().anyMatch(LetterQueue::isSending);
     }
 
     /** Why the group's next copy has failed so far, or null. */
@@ -82,8 +105,9 @@ final class DeadLetterPublisher {
     }
 
     /** Ends the term. The machine asks again for unconfirmed copies in the next term. */
-    void stop() {
+    void stop(Failure why) {
         queues.clear();
+        hold.end(why);
     }
 
     /**
@@ -100,7 +124,7 @@ final class DeadLetterPublisher {
             return;
         }
         if (services.route().isGone(letter.target())) {
-            done(letter, new ConsumerInput.DeadLetterDropped(letter.group(), letter.id()));
+            done(letter, new ConsumerInput.DeadLetterDropped(letter.group(), letter.id()), true);
             return;
         }
         ReadRules reads = new ReadRules(partition);
@@ -207,7 +231,7 @@ final class DeadLetterPublisher {
 
         @Override
         public void acked(long baseOffset, long term, boolean duplicate) {
-            partition.shard().execute(() -> published(letter));
+            partition.shard().execute(() -> published(letter, duplicate));
         }
 
         @Override
@@ -225,7 +249,7 @@ final class DeadLetterPublisher {
         switch (reason) {
             // Another leader of this controller has sent later letters. Each letter is sent after
             // the commit of the one before, so this letter is committed, too.
-            case DUPLICATE_FORGOTTEN, STALE_PRODUCER_EPOCH -> published(letter);
+            case DUPLICATE_FORGOTTEN, STALE_PRODUCER_EPOCH -> published(letter, true);
             case TOO_LARGE -> {
                 LetterQueue queue = queueOf(letter);
                 if (queue != null && queue.cutMore(failure)) {
@@ -253,18 +277,24 @@ final class DeadLetterPublisher {
     private void later(PublishDeadLetter letter, Failure failure) {
         LetterQueue queue = queueOf(letter);
         if (queue != null) {
-            partition.shard().schedule(queue.failed(failure), () -> copy(letter));
+            queue.retryBy(
+                    partition.shard().schedule(queue.failed(failure), () -> copyUnlessHeld(letter)));
+            hold.attemptEnded();
         }
     }
 
-    private void published(PublishDeadLetter letter) {
+    private void published(PublishDeadLetter letter, boolean duplicate) {
         if (queueOf(letter) != null) {
             services.traffic().deadLettered(partition.place().stream());
-            done(letter, new ConsumerInput.DeadLettered(letter.group(), letter.id()));
+            done(letter, new ConsumerInput.DeadLettered(letter.group(), letter.id()), duplicate);
         }
     }
 
-    private void done(PublishDeadLetter letter, ConsumerInput outcome) {
+    /**
+     * @param nextMayBeStored an earlier leader may have sent the next letter too, so a hold must
+     *     await its answer
+     */
+    private void done(PublishDeadLetter letter, ConsumerInput outcome, boolean nextMayBeStored) {
         LetterQueue queue = queueOf(letter);
         if (queue == null) {
             return;
@@ -274,9 +304,12 @@ final class DeadLetterPublisher {
             queues.remove(letter.group());
         }
         report.accept(outcome);
-        if (next != null) {
-            copy(next);
+        if (next != null && nextMayBeStored) {
+            copy(queue.begin());
+        } else if (next != null) {
+            copyUnlessHeld(next);
         }
+        hold.attemptEnded();
     }
 
     /**

@@ -237,7 +237,7 @@ final class GroupDriver implements LogMachine {
     @Override
     public void end(Failure why) {
         leader.depose();
-        deadLetters.stop();
+        deadLetters.stop(why);
         oldestWritten.clear();
         pump.clear();
         limits.end();

@@ -1,5 +1,6 @@
 package io.hadron.control.consumer;
 
+import io.hadron.control.shard.ShardTimer;
 import io.hadron.control.stream.PartitionPlace;
 import io.hadron.core.consumer.model.ConsumerEffect.PublishDeadLetter;
 import io.hadron.core.model.TargetPartition;
@@ -33,6 +34,8 @@ final class LetterQueue {
     private int failures;
     private DeadLetterCopy.Cut cut = DeadLetterCopy.Cut.NOTHING;
     private @Nullable Failure problem;
+    private @Nullable ShardTimer retry;
+    private boolean sending;
 
     LetterQueue(PartitionPlace place, long controllerGroup) {
         this.place = place;
@@ -50,12 +53,30 @@ final class LetterQueue {
         return letters.peek() == letter;
     }
 
+    /** Begins an attempt for the first letter, and returns it. Cancels a retry that waits. */
+    PublishDeadLetter begin() {
+        sending = true;
+        if (retry != null) {
+            retry.cancel();
+        }
+        return letters.element();
+    }
+
+    boolean isSending() {
+        return sending;
+    }
+
+    void retryBy(ShardTimer timer) {
+        retry = timer;
+    }
+
     /** Removes the first letter, which is done. Returns the next, or null. */
     @Nullable PublishDeadLetter remove() {
         if (failures >= TELL_AFTER) {
             LOG.info("{}: copying dead letters works again", place);
         }
         letters.remove();
+        sending = false;
         failures = 0;
         cut = DeadLetterCopy.Cut.NOTHING;
         problem = null;
@@ -65,6 +86,7 @@ final class LetterQueue {
     /** Notes a failed attempt. Returns the pause before the next, in milliseconds. */
     long failed(Failure failure) {
         problem = failure;
+        sending = false;
         PublishDeadLetter letter = letters.element();
         if (quickRetries < QUICK_RETRIES
                 && letter.target().equals(TargetPartition.ownLetters(letter.group()))) {

@@ -20,7 +20,7 @@ public final class Cut {
     public static final int ATTEMPTS = 5;
 
     public enum Step {
-        /** Hold the commits of all transaction controllers. */
+        /** Hold the commits of all transaction controllers, and the dead letters of all groups. */
         HOLD,
         /**
          * Read the progress. The ends follow, so they cover all that was confirmed before an ack.

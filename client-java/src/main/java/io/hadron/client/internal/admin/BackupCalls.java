@@ -103,8 +103,8 @@ public final class BackupCalls {
     }
 
     /**
-     * Stops new commits, and waits until the earlier ones are applied. Returns the term of each
-     * controller.
+     * Stops new commits and dead letters, and waits until the earlier ones are applied. Returns the
+     * term of each controller.
      */
     public Map<Long, Long> hold(BackupSurvey survey, long holder) {
         return atControllers(Method.BACKUP_HOLD, survey, holder);

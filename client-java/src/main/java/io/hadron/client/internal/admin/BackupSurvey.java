@@ -16,7 +16,7 @@ import java.util.Objects;
  * The current metadata of a cluster, as far as a backup depends on them.
  *
  * @param leaders the leader of each control group
- * @param controllers the control groups of the transaction controllers
+ * @param controllers the control groups that a cut holds
  * @param featureLevel 0 if the node does not know level 14
  */
 public record BackupSurvey(

@@ -1,5 +1,6 @@
 package io.hadron.server.api.backup;
 
+import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.copy.BackupEndLookup;
 import io.hadron.control.session.Reply;
 import io.hadron.control.stream.StreamController;
@@ -12,6 +13,7 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.LetterStreams;
 import io.hadron.core.cluster.planner.TransactionStream;
 import io.hadron.core.model.ControlGroup;
+import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Names;
@@ -54,6 +56,7 @@ import java.util.stream.Stream;
 record BackupAnswers(NodeParts parts) {
     private static final int PAGE_BYTES = 2 << 20;
     private static final int MOST_GROUPS = 10_000;
+    private static final int MOST_CONTROLLERS = 100_000;
     private static final GetRequest ALL_DOCUMENTS =
             GetRequest.newBuilder()
                     .setKind(
@@ -177,8 +180,16 @@ record BackupAnswers(NodeParts parts) {
                 .setGroup(group.id().value())
                 .setTerm(group.term())
                 .setLeader(group.leader().toString())
-                .setDecidesCommits(stream.equals(TransactionStream.NAME))
+                .setDecidesCommits(
+                        stream.equals(TransactionStream.NAME) || holdsLetters(view, group))
                 .build();
+    }
+
+    /** Older nodes hold only commits. */
+    private static boolean holdsLetters(MetadataView view, ControlGroup group) {
+        return view.featureLevel() >= FeatureLevel.SAFE_DEFAULTS
+                && group.kind() == ControlGroupKind.SCC
+                && !view.groupsOf(group.stream()).isEmpty();
     }
 
     private static void addPage(GetResponse all, long after, SurveyResponse.Builder response) {
@@ -197,23 +208,38 @@ record BackupAnswers(NodeParts parts) {
     }
 
     HoldResponse hold(HoldRequest request) throws RequestFailure, InterruptedException {
-        return atGates(request, (gate, reply) -> gate.hold(request.getHolder(), reply));
+        return atGates(
+                request,
+                (gate, reply) -> gate.hold(request.getHolder(), reply),
+                (groups, reply) -> groups.holdLetters(request.getHolder(), reply));
     }
 
     HoldResponse release(HoldRequest request) throws RequestFailure, InterruptedException {
-        return atGates(request, (gate, reply) -> gate.release(request.getHolder(), reply));
+        return atGates(
+                request,
+                (gate, reply) -> gate.release(request.getHolder(), reply),
+                (groups, reply) -> groups.releaseLetters(request.getHolder(), reply));
     }
 
-    private HoldResponse atGates(HoldRequest request, BiConsumer<CommitGate, Reply<Long>> order)
+    private HoldResponse atGates(
+            HoldRequest request,
+            BiConsumer<CommitGate, Reply<Long>> forCommits,
+            BiConsumer<ConsumerController, Reply<Long>> forLetters)
             throws RequestFailure, InterruptedException {
         requireLevel(parts.lookup().metadata().get());
-        if (request.getGroupsCount() > MOST_GROUPS) {
+        if (request.getGroupsCount() > MOST_CONTROLLERS) {
             throw new RequestFailure(
                     ErrorCode.INVALID_REQUEST, "the request names too many controllers");
         }
         List<CompletableFuture<Long>> terms = new ArrayList<>();
         for (long group : request.getGroupsList()) {
-            terms.add(atGate(group, order));
+            ConsumerController groups = parts.lookup().partitions().consumers(group);
+            terms.add(
+                    groups == null
+                            ? atGate(group, forCommits)
+                            : ShardCalls.<Long>ask(
+                                    groups.log().shard(),
+                                    reply -> forLetters.accept(groups, reply)));
         }
         return HoldResponse.newBuilder().addAllTerms(ShardCalls.await(terms)).build();
     }
