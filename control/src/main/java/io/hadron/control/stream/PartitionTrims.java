@@ -3,10 +3,13 @@ package io.hadron.control.stream;
 import io.hadron.control.log.ReadResult;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Reply;
+import io.hadron.core.cluster.RecordHolders;
 import io.hadron.core.cluster.planner.SystemStreams;
+import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NodeId;
 import io.hadron.core.model.Retention;
 import io.hadron.core.partition.Intent;
 import io.hadron.core.tier.TierSettings;
@@ -103,7 +106,8 @@ public final class PartitionTrims {
         if (retention.time() == null && retention.size() == null) {
             return;
         }
-        RetentionPolicy policy = policy(retention.size(), retention.time());
+        RetentionPolicy policy =
+                policy(retention.size(), mayMissHolders(retention) ? null : retention.time());
         ReplicaLog log = partition.log();
         Store store = partition.shard().store();
         long committed = log.committedEnd();
@@ -118,6 +122,20 @@ public final class PartitionTrims {
                         return; // the node is stopping; retention continues after the next start
                     }
                 });
+    }
+
+    /**
+     * A leader that reaches no majority may be deposed, and would not learn of a new holder or a
+     * seek. It keeps its own low mark when it leads again, so its deletion would be final.
+     */
+    private boolean mayMissHolders(Retention retention) {
+        ControlGroup group = partition.controlGroup();
+        NodeId self = partition.log().node();
+        return group != null
+                && partition.isServing()
+                && RecordHolders.isOn(partition.metadata().featureLevel(), retention)
+                && !GroupPair.canBeHeld(
+                        group, node -> node.equals(self) || services.logs().peers().isUp(node));
     }
 
     /** Runs on a disk thread. One search is enough unless a holder is in the way. */
