@@ -171,6 +171,33 @@ class OwnLettersTest {
     }
 
     @Test
+    void theManagerOfTheGroupPurgesItsLettersAndThatOfTheStreamDoesNot() {
+        group("billing", "");
+        hadron.applyYaml(
+                """
+                kind: Role
+                metadata: {name: billing}
+                spec: {allow: [{namespace: default, manage: [billing], consume: [orders]}]}
+                ---
+                kind: Role
+                metadata: {name: shop}
+                spec: {allow: [{namespace: default, view: ["*"], manage: [orders], consume: [orders], publish: [orders]}]}
+                """);
+        reject("bad");
+        try (HadronClient manager = hadron.connectAs("billing");
+                HadronClient other = hadron.connectAs("shop")) {
+            LetterDesk shop = new LetterDesk(other);
+            assertThatThrownBy(() -> shop.redrive("billing")).hasMessageContaining("FORBIDDEN");
+            assertThatThrownBy(() -> shop.purge("billing")).hasMessageContaining("FORBIDDEN");
+
+            LetterDesk own = new LetterDesk(manager);
+            assertThat(own.list()).containsExactly("billing 1 1");
+            assertThat(own.purge("billing")).isOne();
+        }
+        assertThat(hadron.deadLetters("billing")).isEmpty();
+    }
+
+    @Test
     void onlyTheGroupsOwnPeopleReachItsLetters() {
         group("billing", "");
         group("shipping", "");
