@@ -6,6 +6,8 @@ import io.hadron.control.session.LeaderHints;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.stream.StreamClock;
+import io.hadron.core.model.Owned;
+import io.hadron.core.model.QualifiedName;
 
 /**
  * Services that all consumer controllers of a node share.
@@ -19,4 +21,11 @@ public record ConsumerServices(
         BufferPool buffers,
         ReadMemory memory,
         TrafficObserver traffic,
-        StreamClock clock) {}
+        StreamClock clock) {
+    /** Workers poll without end, so virtual time could neither stop for their tasks nor skip. */
+    public ConsumerServices forStream(QualifiedName name) {
+        return Owned.part(name.name().value()) == null
+                ? this
+                : new ConsumerServices(logs, leaders, buffers, memory, traffic, clock.real());
+    }
+}

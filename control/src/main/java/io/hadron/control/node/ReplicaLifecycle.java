@@ -215,7 +215,10 @@ final class ReplicaLifecycle {
                 }
                 ConsumerController controller =
                         new ConsumerController(
-                                group.id().value(), partition, directory, consumerServices);
+                                group.id().value(),
+                                partition,
+                                directory,
+                                consumerServices.forStream(stream.name()));
                 partitions.add(controller);
                 yield controller.log();
             }

@@ -6,4 +6,9 @@ import java.time.InstantSource;
 public interface DeadlineClock extends InstantSource {
     /** Lets a clock that skips time know where it must stop. Long.MAX_VALUE stands for nowhere. */
     default void deadlineMoved(MachineDeadline deadline, long dueMs) {}
+
+    /** True if the shard's timers follow another clock, so that this one restarts due deadlines. */
+    default boolean restartsDeadlines() {
+        return false;
+    }
 }

@@ -35,7 +35,7 @@ public final class MachineDeadline {
         dueMs = newDueMs;
         clock.deadlineMoved(this, dueMs);
         timer =
-                dueMs == Long.MAX_VALUE
+                dueMs == Long.MAX_VALUE || (clock.restartsDeadlines() && dueMs > clock.millis())
                         ? null
                         : shard.schedule(Math.max(0, dueMs - clock.millis()), this::due);
         if (timer != null) {

@@ -35,6 +35,11 @@ public interface StreamClock extends DeadlineClock {
         return OptionalLong.of(wallMs());
     }
 
+    /** Returns the real time, if this clock is a virtual one. */
+    default StreamClock real() {
+        return this;
+    }
+
     /** A clock that is assumed to be correct. */
     static StreamClock of(InstantSource clock) {
         return new StreamClock() {

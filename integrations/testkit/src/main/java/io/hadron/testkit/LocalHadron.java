@@ -57,7 +57,8 @@ import java.util.concurrent.locks.LockSupport;
  * time or size deletes nothing, and an OutTable stream forgets no id. Streams have one replica.
  *
  * <p>Handlers run on real threads. Client timeouts, quotas, the expiry of tokens and the records of
- * system streams follow the real clock. The broker does not wait for the handlers of topics.
+ * system streams follow the real clock. So do the polls of sources and jobs on a worker. The broker
+ * waits neither for those, nor for the handlers of topics.
  */
 public final class LocalHadron implements HadronClient {
     private static final Duration POLL = Duration.ofMillis(10);

@@ -17,7 +17,6 @@ import io.hadron.control.quota.DiskUsageSurvey;
 import io.hadron.control.session.HeapPayload;
 import io.hadron.control.session.Identity;
 import io.hadron.control.session.TrafficObserver;
-import io.hadron.control.stream.StreamClock;
 import io.hadron.core.cluster.AccessCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
@@ -248,7 +247,7 @@ final class LocalNode implements AutoCloseable {
                         Partitions.limits(config.limits().batchBytes(Integer.MAX_VALUE)),
                         buffers,
                         figures,
-                        StreamClock.of(shard::now),
+                        new LocalClock(shard),
                         MEMORY_BYTES,
                         new TransactionRoutes(
                                 SELF, controller::current, partitions, courier, peers)),

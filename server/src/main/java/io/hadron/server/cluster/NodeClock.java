@@ -323,6 +323,11 @@ public final class NodeClock implements StreamClock {
     }
 
     @Override
+    public StreamClock real() {
+        return deadlines == null ? this : StreamClock.of(() -> Instant.ofEpochMilli(realMillis()));
+    }
+
+    @Override
     public void deadlineMoved(MachineDeadline deadline, long dueMs) {
         var tracked = deadlines;
         if (tracked != null) {

@@ -42,6 +42,11 @@ public final class EventClock {
                 : SYSTEM;
     }
 
+    /** Returns the clock for a stream. The tasks of workers follow the machine's clock. */
+    public EventClock forStream(String name) {
+        return name.endsWith("~tasks") ? SYSTEM : this;
+    }
+
     public long millis() {
         return virtual == null ? System.currentTimeMillis() : virtual.millis();
     }

@@ -49,7 +49,7 @@ public final class RecordRules {
         this.name = name;
         this.source = UriText.reference(lane.options().name());
         this.notices = lane.notices();
-        this.clock = lane.clock();
+        this.clock = lane.clock().forStream(name);
     }
 
     public List<RecordHeader> headersOf(Event event) {
