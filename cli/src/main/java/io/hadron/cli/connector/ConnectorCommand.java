@@ -61,8 +61,6 @@ public final class ConnectorCommand {
     }
 
     abstract static class OneOrAll extends CliCommand {
-        private final ConnectorOrders.Order order;
-
         @Parameters(
                 index = "0",
                 arity = "0..1",
@@ -73,9 +71,7 @@ public final class ConnectorCommand {
         @Option(names = "--all", description = "All connectors of the namespace.")
         private boolean all;
 
-        OneOrAll(ConnectorOrders.Order order) {
-            this.order = order;
-        }
+        abstract ConnectorOrders.Order order();
 
         @Override
         protected int run(Session session) {
@@ -85,9 +81,9 @@ public final class ConnectorCommand {
             }
             return all
                     ? session.print(
-                            ConnectorOrders.toAll(session, session.target().namespace(), order),
+                            ConnectorOrders.toAll(session, session.target().namespace(), order()),
                             ConnectorText.TABLE)
-                    : show(session, order.give(session, find(session, name)));
+                    : show(session, order().give(session, find(session, name)));
         }
     }
 
@@ -95,8 +91,9 @@ public final class ConnectorCommand {
             name = "describe",
             description = "Show a connector, its tasks, and the cause of its wait.")
     static final class Describe extends OneOrAll {
-        Describe() {
-            super(ConnectorOrders.DESCRIBE);
+        @Override
+        ConnectorOrders.Order order() {
+            return ConnectorOrders.DESCRIBE;
         }
     }
 
@@ -104,22 +101,31 @@ public final class ConnectorCommand {
             name = "pause",
             description = "Stop a connector. Running turns and calls still finish.")
     static final class Pause extends OneOrAll {
-        Pause() {
-            super(ConnectorOrders.PAUSE);
+        @Override
+        ConnectorOrders.Order order() {
+            return ConnectorOrders.PAUSE;
         }
     }
 
     @Command(name = "resume", description = "Continue after a pause.")
     static final class Resume extends OneOrAll {
-        Resume() {
-            super(ConnectorOrders.RESUME);
+        @Override
+        ConnectorOrders.Order order() {
+            return ConnectorOrders.RESUME;
         }
     }
 
     @Command(name = "retry", description = "Run the parked tasks and records again.")
     static final class Retry extends OneOrAll {
-        Retry() {
-            super(ConnectorOrders.RETRY);
+        @Option(
+                names = "--out-of-order",
+                description =
+                        "Also send records that later ones of their key may have passed. They can replace newer values.")
+        private boolean outOfOrder;
+
+        @Override
+        ConnectorOrders.Order order() {
+            return ConnectorOrders.retry(outOfOrder);
         }
     }
 

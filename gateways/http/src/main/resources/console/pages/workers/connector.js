@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { Action } from '../../kit/action.js';
 import { path } from '../../kit/api.js';
-import { Field, onValue } from '../../kit/controls.js';
+import { Check, Field, onValue } from '../../kit/controls.js';
 import { Await } from '../../kit/empty.js';
 import { count, duration } from '../../kit/format.js';
 import { html } from '../../kit/html.js';
@@ -83,6 +83,7 @@ function Details({ source, records, lag, parked, skipped, throttledMs, lastProgr
 function Orders({ connector }) {
   const [to, setTo] = useState('first');
   const [deadLetter, setDeadLetter] = useState('');
+  const [outOfOrder, setOutOfOrder] = useState(false);
   const { state, source, stage, parked, badRecord: bad } = connector;
   const name = fullName(connector);
   const right = need('connectors', name);
@@ -113,8 +114,13 @@ function Orders({ connector }) {
         <//>
       <//>`}
     ${parked > 0 && !stage && html`
-      <${Action} ...${order('Retry')} icon="rotate-ccw" kind="primary">
-        <p>All parked work runs again. It is parked anew if its cause remains.</p>
+      <${Action} ...${outOfOrder ? order('Retry', ['--out-of-order'], { outOfOrder }) : order('Retry')}
+        icon="rotate-ccw" kind="primary">
+        <p>Parked work runs again. It is parked anew if its cause remains.</p>
+        ${!source && html`
+          <${Check} checked=${outOfOrder} onChange=${setOutOfOrder}>
+            Also send records that later ones of their key may have passed. They can replace newer values
+          <//>`}
       <//>
       <${Action} ...${order('Discard', ['--yes'])} title="Discard the parked work of ${name}?" icon="trash-2"
         typeName=${name}>

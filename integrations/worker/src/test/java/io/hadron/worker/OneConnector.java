@@ -74,8 +74,16 @@ public record OneConnector(Tenant tenant) {
         return tenant.records(tenant.document("c").owned(Owned.PARKED));
     }
 
+    public long parkedCount() {
+        return tenant.client().admin().group(tenant.document("c").owned(Owned.PARKED)).lag();
+    }
+
     public void retry() {
         ConnectorOrders.retry(call(), tenant.document("c"));
+    }
+
+    public void retryOutOfOrder() {
+        ConnectorOrders.retry(true).give(call(), tenant.document("c"));
     }
 
     private Call call() {

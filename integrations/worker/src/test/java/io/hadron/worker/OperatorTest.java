@@ -177,24 +177,6 @@ class OperatorTest extends WithWorkers {
     }
 
     @Test
-    void aParkedRecordOfACompactedInputIsNotSentAfterNewerValues() {
-        tenant.apply("{kind: Stream, metadata: {name: in}, spec: {retention: {compact: true}}}");
-        tenant.apply(
-                "{kind: Connector, metadata: {name: c}, spec: {sink: other, input: in, workers: {zone: a}}}");
-        Document sink = tenant.document("c");
-        assertThat(ConnectorOrders.retry(call, sink).unparked().retried()).isZero();
-        try (Publisher parked = tenant.client().publisher(sink.owned(Owned.PARKED))) {
-            parked.publish(Event.record("k", "old"));
-        }
-        awaitField("c", "parked", 1);
-
-        assertThatThrownBy(() -> ConnectorOrders.retry(call, sink))
-                .hasMessageContaining("is compacted");
-        assertThat(ConnectorOrders.discard(call, sink).unparked().discarded()).isOne();
-        assertThat(ConnectorOrders.reset(call, sink, StartAt.first()).parked()).isZero();
-    }
-
-    @Test
     void aParkedShardCannotBeDiscardedAndGoesOnFromItsCheckpoint() {
         connect("");
         worker(

@@ -49,7 +49,6 @@ public final class ConnectorOrders {
     public static final Order RESUME =
             (call, connector) ->
                     steer(call, connector, call.admin()::resume, groups(connector).reversed());
-    public static final Order RETRY = ConnectorOrders::unpark;
 
     private static final class Pause implements Order {
         private static final Duration LOOK = Duration.ofMillis(50);
@@ -127,13 +126,25 @@ public final class ConnectorOrders {
         return Optional.empty();
     }
 
-    /** Runs the parked tasks from their checkpoints, and sends the parked records again. */
     public static ConnectorRow retry(Call call, Document connector) {
-        return RETRY.give(call, connector);
+        return retry(false).give(call, connector);
     }
 
-    private static Optional<Unparked> unpark(Call call, Document connector) {
-        Unparked moved = new Unparking(call, connector, Unparking.Purpose.RETRY).run();
+    /**
+     * Returns the order that runs the parked tasks from their checkpoints, and sends the parked
+     * records again.
+     *
+     * @param outOfOrder whether a sink also sends records that later ones of their key have passed
+     */
+    public static Order retry(boolean outOfOrder) {
+        Unparking.Purpose purpose =
+                outOfOrder ? Unparking.Purpose.RETRY_OUT_OF_ORDER : Unparking.Purpose.RETRY;
+        return (call, connector) -> unpark(call, connector, purpose);
+    }
+
+    private static Optional<Unparked> unpark(
+            Call call, Document connector, Unparking.Purpose purpose) {
+        Unparked moved = new Unparking(call, connector, purpose).run();
         if (connector.spec().stage() != null) {
             call.say(
                     connector.name()

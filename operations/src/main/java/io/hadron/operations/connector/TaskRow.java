@@ -40,7 +40,7 @@ record TaskRow(String id, Phase phase, String worker, String checkpoint, String 
         String cause =
                 reason.isEmpty() ? "The group gave it up after too many deliveries." : reason;
         if (connector.owns(Owned.INPUT)) {
-            return new TaskRow(origin(connector, message), Phase.PARKED, "", "", cause);
+            return new TaskRow(origin(message), Phase.PARKED, "", "", cause);
         }
         Task task = taskOf(message);
         return new TaskRow(
@@ -65,13 +65,15 @@ record TaskRow(String id, Phase phase, String worker, String checkpoint, String 
      * Each parking appends headers. The last ones that do not name {@code tasks} have the place in
      * the input.
      */
-    private static String origin(Document sink, Message letter) {
+    static String origin(Message letter) {
         Map<String, String> marks = new HashMap<>();
         for (RecordHeader header : letter.headers().reversed()) {
             byte[] value = header.value();
             String text = value == null ? "" : new String(value, StandardCharsets.UTF_8);
             marks.put(header.key(), text);
-            if (header.key().equals("hadron-dl-stream") && !text.equals(sink.owned(Owned.TASKS))) {
+            // The stream had another name before a restore or a promotion.
+            if (header.key().equals("hadron-dl-stream")
+                    && Owned.part(text.substring(text.indexOf('/') + 1)) != Owned.TASKS) {
                 return text
                         + "/"
                         + marks.get("hadron-dl-partition")

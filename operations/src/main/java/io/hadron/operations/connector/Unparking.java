@@ -9,6 +9,7 @@ import io.hadron.client.Transaction;
 import io.hadron.client.admin.GroupInfo;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.core.model.Owned;
+import io.hadron.core.text.Plural;
 import io.hadron.operations.Call;
 import io.hadron.operations.Deadline;
 import io.hadron.operations.FailureKind;
@@ -21,6 +22,8 @@ import io.hadron.proto.batch.ReservedHeaders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Empties the stream {@code parked} as a member of its group. One transaction publishes to {@code
@@ -35,6 +38,7 @@ final class Unparking {
     /** The order that empties the stream. */
     enum Purpose {
         RETRY,
+        RETRY_OUT_OF_ORDER,
         SKIP,
         DISCARD
     }
@@ -43,6 +47,9 @@ final class Unparking {
     private final Document connector;
     private final Queues queues;
     private final Purpose purpose;
+    private Predicate<Message> staysParked = _ -> false;
+    private String doubt = "";
+    private long kept;
     private long retried;
     private long discarded;
 
@@ -63,40 +70,54 @@ final class Unparking {
                 call.client()
                         .subscription(parked)
                         .group(connector.ownedName(Owned.PARKED))
-                        .member(purpose.name().toLowerCase(Locale.ROOT))
+                        .member(purpose.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                         .maxInFlight(window())
                         .open()) {
             // The window has no room for many records that fit the input only when compressed.
             ClientTools.endBatchesAfter(
                     member, letter -> letter.header(ReservedHeaders.LETTER_COMPRESSED) != null);
             if (group.lag() > 0) {
-                refuseStaleValues();
+                checkOrder(group);
                 drain(member, end);
                 call.admin().trim(parked, 0, end);
             }
         } catch (HadronException e) {
             throw HadronException.of(e.fault().during("unparking, after " + done()), e);
         }
+        if (kept > 0) {
+            throw outOfOrder();
+        }
         return new Unparked(retried, discarded);
     }
 
     /** A parked record no longer holds its key, so a newer value may have passed it. */
-    private void refuseStaleValues() {
-        if (purpose != Purpose.RETRY || !connector.owns(Owned.INPUT)) {
-            return;
+    private void checkOrder(GroupInfo group) {
+        if (purpose == Purpose.RETRY
+                && connector.owns(Owned.INPUT)
+                && connector.spec().keyOrdered()) {
+            RetryOrderCheck check = new RetryOrderCheck(call, connector);
+            Set<Long> inOrder = check.inOrder(group);
+            staysParked = letter -> letter.keyBuffer() != null && !inOrder.contains(letter.offset());
+            doubt = check.doubt();
         }
-        String input = connector.namespace() + "/" + connector.spec().input();
-        if (call.admin().metadata(List.of(input)).getFirst().compacted()) {
-            String name = connector.namespace() + "/" + connector.name();
-            throw new OperationFailure(
-                    FailureKind.CONFLICT,
-                    input + " is compacted, and a parked record could overwrite a newer value",
-                    "run hadron connector discard "
-                            + name
-                            + " --yes; then publish the current values of those keys again, or resend all with hadron connector reset "
-                            + name
-                            + " --to first --yes");
-        }
+    }
+
+    private OperationFailure outOfOrder() {
+        String name = connector.namespace() + "/" + connector.name();
+        OperationFailure refusal =
+                new OperationFailure(
+                        FailureKind.CONFLICT,
+                        Plural.of(kept, "record stays", "records stay")
+                                + " parked, after "
+                                + Figures.count(retried)
+                                + " retried, so that no old value replaces a newer one: "
+                                + doubt,
+                        "to send them anyway, run hadron connector retry "
+                                + name
+                                + " --out-of-order; to drop them, hadron connector discard "
+                                + name
+                                + " --yes");
+        return retried == 0 ? refusal : refusal.afterEffect();
     }
 
     private int window() {
@@ -145,12 +166,16 @@ final class Unparking {
                         .filter(message -> purpose != Purpose.DISCARD || !isDispensable(message))
                         .toList();
         try (Transaction transaction = call.client().begin()) {
-            again.forEach(
-                    message -> transaction.publish(connector.owned(Owned.TASKS), fresh(message)));
+            for (Message message : again) {
+                Owned target = staysParked.test(message) ? Owned.PARKED : Owned.TASKS;
+                transaction.publish(connector.owned(target), fresh(message));
+            }
             batch.forEach(transaction::ack);
             transaction.commit();
         }
-        retried += again.size();
+        long stayed = again.stream().filter(staysParked).count();
+        kept += stayed;
+        retried += again.size() - stayed;
         discarded += batch.size() - again.size();
     }
 

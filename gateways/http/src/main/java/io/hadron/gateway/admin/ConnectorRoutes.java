@@ -23,6 +23,7 @@ import io.hadron.operations.worker.WorkerRow;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The routes of {@code hadron connector} and {@code hadron worker}. */
@@ -45,6 +46,11 @@ final class ConnectorRoutes {
                     "dropDelayed",
                     "Let a sink also skip the delayed messages before the position.");
 
+    private static final Param<Boolean> OUT_OF_ORDER =
+            Param.flag(
+                    "outOfOrder",
+                    "Also send records that later ones of their key may have passed. They can replace newer values.");
+
     private static final Param<String> RECORD =
             Param.text("record", "The mark in the record's error; empty = the only bad record.")
                     .orElse("");
@@ -56,13 +62,14 @@ final class ConnectorRoutes {
     static List<Route> routes(Polls polls) {
         return Stream.of(
                         views(polls),
-                        orders("pause", "Pause", ConnectorOrders.PAUSE, 0),
-                        orders("resume", "Resume", ConnectorOrders.RESUME, 0),
+                        orders("pause", "Pause", _ -> ConnectorOrders.PAUSE, 0),
+                        orders("resume", "Resume", _ -> ConnectorOrders.RESUME, 0),
                         orders(
                                 "retry",
                                 "Retry the parked work of",
-                                ConnectorOrders.RETRY,
-                                UNPARKING_MEMORY),
+                                request -> ConnectorOrders.retry(request.get(OUT_OF_ORDER)),
+                                UNPARKING_MEMORY,
+                                OUT_OF_ORDER),
                         losses())
                 .flatMap(List::stream)
                 .toList();
@@ -139,24 +146,33 @@ final class ConnectorRoutes {
     }
 
     private static List<Route> orders(
-            String verb, String summary, ConnectorOrders.Order order, int memory) {
+            String verb,
+            String summary,
+            Function<Request, ConnectorOrders.Order> order,
+            int memory,
+            Param<?>... options) {
         return List.of(
                 Route.post(CONNECTOR + "/" + verb, summary + " a connector.")
                         .command("connector " + verb)
+                        .params(options)
                         .answers(
-                                ConnectorRow.class, request -> toOne(request, order::give, memory)),
+                                ConnectorRow.class,
+                                request -> toOne(request, order.apply(request)::give, memory)),
                 Route.post(
                                 "/connectors/" + verb + "-all",
                                 summary + " all connectors of a namespace.")
                         .command("connector " + verb)
                         .params(WHOLE_NAMESPACE)
+                        .params(options)
                         .answersList(
                                 ConnectorRow.class,
                                 request -> {
                                     request.charge(memory);
                                     return HttpAnswer.report(
                                             ConnectorOrders.toAll(
-                                                    request, request.get(WHOLE_NAMESPACE), order));
+                                                    request,
+                                                    request.get(WHOLE_NAMESPACE),
+                                                    order.apply(request)));
                                 }));
     }
 

@@ -7,6 +7,7 @@ import io.hadron.client.SubscriptionBuilder;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.core.model.Owned;
 import io.hadron.plugin.Fatal;
+import io.hadron.plugin.RetryAfter;
 import io.hadron.worker.context.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,8 +167,10 @@ final class Session implements AutoCloseable {
         Batch written = backlog.loosen(tried);
         Batch batch = written.failed(System.nanoTime());
         Held first = batch.first();
+        Throwable judged =
+                mayWait(batch, cause) ? cause : new Fatal("A retried record has failed.", cause);
         RetryRule.Verdict verdict =
-                rule.failed(batch, cause, backlog.isCrowded(batch), System.nanoTime());
+                rule.failed(batch, judged, backlog.isCrowded(batch), System.nanoTime());
         Duration held = verdict.holdsAll() ? backlog.hold(verdict.hold()) : Duration.ZERO;
         if (!(cause instanceof Fatal)) {
             rule.spent(
@@ -198,6 +201,14 @@ final class Session implements AutoCloseable {
                 left(first);
             }
         }
+    }
+
+    /** A retried record holds no key in the input, so newer ones would pass it while it waits. */
+    private boolean mayWait(Batch batch, Throwable cause) {
+        return cause instanceof RetryAfter
+                || !scope.document().spec().keyOrdered()
+                || batch.held().stream()
+                        .noneMatch(held -> held.lane() == Held.RETRIED && held.message().keyBuffer() != null);
     }
 
     private synchronized void show(Held message, Throwable cause) {

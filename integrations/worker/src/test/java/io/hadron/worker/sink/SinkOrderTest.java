@@ -127,7 +127,7 @@ class SinkOrderTest {
         assertInOrder(490, _ -> 0);
         written.clear();
         refusing.set(false);
-        connector.retry();
+        connector.retryOutOfOrder();
         await("the retry", () -> written.size() >= 10);
         assertInOrder(10, _ -> 0);
     }

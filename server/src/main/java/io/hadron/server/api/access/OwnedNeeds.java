@@ -64,7 +64,7 @@ final class OwnedNeeds {
                 if (owner.kind() == Kind.JOB && part == Owned.SEEN) {
                     yield Needs.change(owner).or(worker); // cancel
                 }
-                if (connector && part == Owned.TASKS) {
+                if (connector && (part == Owned.TASKS || part == Owned.PARKED)) {
                     yield author.or(worker); // retry
                 }
                 yield plugin ? author : worker;

@@ -126,12 +126,13 @@ final class WorkerFixtures {
             if (user.scene.hazard == Hazard.COMPACTION) {
                 // The key of the parked record is deleted, and a retry would bring it back.
                 assertThat(Scene.attempt(user.scene.node, user.own("connector retry $"), "").err())
-                        .contains("is compacted");
+                        .contains("--out-of-order");
                 service.deliver(user, "new");
                 assertThat(service.values).doesNotContain("bad");
                 assertThat(user.get("/connectors/default/$/parked").size()).isOne();
             } else {
-                user.run("connector retry $");
+                // Retention may have deleted the record, and with it the proof of its order.
+                user.run("connector retry $ --out-of-order");
                 service.deliver(user, "new");
                 until(() -> service.values.contains("bad"));
             }
