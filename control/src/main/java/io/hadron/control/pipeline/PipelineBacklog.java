@@ -81,6 +81,7 @@ record PipelineBacklog(PipelinesView pipelines, ReadablePartition partition) {
                 .putAllCallees(needs.callees())
                 .addAllResults(results(needs))
                 .putAllAwaited(needs.awaited())
+                .setRemembersIds(!view.triggerIds().isEmpty())
                 .setOwing(needs.owing());
     }
 

@@ -85,12 +85,25 @@ class KeyedGrowthTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, '', true", "20, 'dedupe: 0s, ', false", "19, '', false"})
-    void repeatsAreWarnedOfWhereverTheyAreDropped(int level, String dedupe, boolean warns) {
-        Consequences grown = of(level, dedupe + "stages: [{name: a}]", BUSY, GROWN);
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    20 | dedupe: 1h              | false | 0 | 0 | 1
+                    20 | dedupe: 1h              | true  | 0 | 1 | 1
+                    20 | dedupe: 1h              | true  | 1 | 0 | 0
+                    20 | dedupe: 0s              | false | 1 | 1 | 0
+                    20 | dedupe: 0s, unique: key | true  | 1 | 0 | 1
+                    19 | unique: key             | true  | 1 | 1 | 0
+                    """)
+    void keysMoveOnlyWithConsentWhileARepeatCouldStartAgain(
+            int level, String fields, boolean complete, long open, long unread, int refusals) {
+        var backlog =
+                new Backlog(
+                        complete, false, open, 0, 0, Map.of(), Map.of(), open, unread, Map.of(), OpenWork.NONE);
 
-        assertThat(grown.warnings(ObjectRef.parse("Stream/default/in")))
-                .filteredOn(text -> text.contains("start a second instance"))
-                .hasSize(warns ? 1 : 0);
+        assertThat(of(level, fields + ", stages: [{name: a}]", backlog, GROWN).problems())
+                .hasSize(refusals)
+                .allMatch(problem -> problem.advice().endsWith("--allow-data-loss Stream/default/in"));
     }
 }

@@ -222,7 +222,9 @@ class FollowingPipelinesTest {
         follow(west, false);
 
         east.admin().pipelines().pause("grown/fulfil");
-        apply(east, SHOP.replace("partitions: 2", "partitions: 4"));
+        String grown = SHOP.replace("partitions: 2", "partitions: 4").replace("NS", shop);
+        east.admin()
+                .apply(ChangeSet.of("test", grown).withAllowDataLoss(List.of("Stream/grown/orders")));
         Site.eventually(() ->
                 west.status("grown/orders", Probe.SOURCE_AND_PROGRESS).stream()
                                 .flatMap(row -> row.pipelines().stream())

@@ -6,7 +6,9 @@ import io.hadron.client.Event;
 import io.hadron.client.Message;
 import io.hadron.client.Outcome;
 import io.hadron.client.StageOutcome;
+import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.InstanceFilter;
+import io.hadron.proto.ErrorCode;
 import io.hadron.proto.batch.ReservedHeaders;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +72,24 @@ class PipelineDefaultsTest extends LocalTest {
         }
 
         assertThat(started("p")).isOne();
+    }
+
+    @Test
+    void theInputGrowsOnlyWithConsentWhileIdsAreRemembered() {
+        pipelineOn("p", "in");
+        String grown = "{kind: Stream, metadata: {name: in}, spec: {partitions: %d}}";
+        publish("k", "without an id");
+        hadron.settle();
+        hadron.applyYaml(grown.formatted(2));
+        assertThat(starts("in", ORDER)).isTrue();
+        ChangeSet more = ChangeSet.of("test", grown.formatted(3));
+
+        assertThat(hadron.admin().plan(more).changes().get(0).losesData()).isTrue();
+        assertFails(ErrorCode.DATA_LOSS_NOT_ALLOWED, () -> hadron.admin().apply(more));
+        assertThat(starts("in", ORDER)).isFalse();
+
+        ChangeSet allowed = more.withAllowDataLoss(List.of("Stream/default/in"));
+        assertThat(hadron.admin().apply(allowed).applied()).isTrue();
     }
 
     @Test

@@ -47,6 +47,7 @@ public final class Consequences {
     private final Function<SchemaObject, Backlog> backlogs;
     private final Set<ObjectRef> removed = new TreeSet<>();
     private final Set<ObjectRef> planned = new TreeSet<>();
+    private final Set<ObjectRef> forgetting = new TreeSet<>();
     private final Map<ObjectRef, List<String>> warnings = new TreeMap<>();
     private final List<Problem> problems = new ArrayList<>();
 
@@ -62,7 +63,7 @@ public final class Consequences {
                 removed.add(change.ref());
             }
         }
-        new KeyedGrowth(state, backlogs, problems, this::warn).check(plan);
+        new KeyedGrowth(state, backlogs, problems, this::warn, forgetting).check(plan);
         new OpenInstanceRules(state, backlogs, problems, this::warn).check(plan);
         IssuerWarnings.check(plan, this::warn);
         StreamWarnings.check(plan, this::warn);
@@ -84,6 +85,15 @@ public final class Consequences {
 
     public List<String> warnings(ObjectRef ref) {
         return warnings.getOrDefault(ref, List.of());
+    }
+
+    /** Returns the losses of a change, with those that depend on the state of partitions. */
+    public List<String> losses(PlannedChange change) {
+        List<String> losses = new ArrayList<>(change.losses());
+        if (forgetting.contains(change.ref())) {
+            losses.add(KeyedGrowth.LOSS);
+        }
+        return losses;
     }
 
     /** Returns the reasons to refuse the plan, beyond its own problems. */

@@ -15,19 +15,27 @@ import io.hadron.core.model.StreamSpec;
 import io.hadron.core.text.Plural;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Guards the inputs of pipelines that find instances by key. More partitions move keys, so an open
- * instance may get a twin. Below feature level 13 it would also miss its event.
+ * Guards the inputs of pipelines against more partitions, which move keys. A partition knows only
+ * its own triggers, so a repeat may start a second instance. Below feature level 13 an open instance
+ * would also miss its event.
+ *
+ * @param forgetting gets the streams that have the {@link #LOSS}
  */
 record KeyedGrowth(
         MetadataView state,
         Function<SchemaObject, Backlog> backlogs,
         List<Problem> problems,
-        BiConsumer<ObjectRef, String> warnings) {
+        BiConsumer<ObjectRef, String> warnings,
+        Set<ObjectRef> forgetting) {
+    static final String LOSS =
+            "keys move to partitions that do not know the earlier triggers, so a repeated one starts a second instance";
+
     void check(Plan plan) {
         if (state.featureLevel() < FeatureLevel.WORKFLOWS) {
             return;
@@ -48,28 +56,50 @@ record KeyedGrowth(
             if (growth != null
                     && growth.spec() instanceof StreamSpec next
                     && next.partitions() > input.spec().partitions()) {
-                boolean becomesKeyed =
-                        own != null
-                                && own.spec() instanceof PipelineSpec wanted
-                                && wanted.findsByKey();
+                PipelineSpec wanted =
+                        own != null && own.spec() instanceof PipelineSpec spec
+                                ? spec
+                                : pipeline.spec();
                 if (!forwardsEvents()) {
-                    checkGrowth(growth, pipeline, becomesKeyed || pipeline.spec().findsByKey());
+                    checkGrowth(growth, pipeline, wanted.findsByKey() || pipeline.spec().findsByKey());
+                } else if (input.spec().mirror() == null && mayMissRepeats(pipeline, wanted)) {
+                    forgetting.add(growth.ref());
+                    if (!plan.allowDataLoss().contains(growth.ref())) {
+                        refuseLoss(growth, pipeline);
+                    }
                 } else if (pipeline.spec().unique()) {
                     warnings.accept(
                             growth.ref(),
                             "keys move to other partitions. Open instances of "
                                     + pipeline.ref()
                                     + " still get their events, but a trigger that is repeated across this change may start a second instance; let the publishers finish their retries first");
-                } else if (state.featureLevel() >= FeatureLevel.SAFE_DEFAULTS
-                        && !pipeline.spec().events().dedupeOrDefault().isZero()) {
-                    warnings.accept(
-                            growth.ref(),
-                            "a trigger of "
-                                    + pipeline.ref()
-                                    + " that is repeated across this change may reach another partition, and start a second instance; let the publishers finish their retries first");
                 }
             }
         }
+    }
+
+    /** Unread events and silent partitions may have ids too. */
+    private boolean mayMissRepeats(PipelineInfo pipeline, PipelineSpec wanted) {
+        boolean dedupes = !wanted.events().dedupeOrDefault().isZero();
+        if (state.featureLevel() < FeatureLevel.SAFE_DEFAULTS || !(dedupes || wanted.unique())) {
+            return false;
+        }
+        Backlog backlog = backlogs.apply(pipeline);
+        return !backlog.complete()
+                || backlog.unread() > 0
+                || (dedupes && backlog.open().remembersIds())
+                || (wanted.unique() && backlog.unfinished() > 0);
+    }
+
+    /** Only the operator knows whether publishers may still repeat a trigger. */
+    private void refuseLoss(PlannedChange growth, PipelineInfo pipeline) {
+        problems.add(
+                new Problem(
+                        ProblemCode.DATA_LOSS_NOT_ALLOWED,
+                        growth.origin().of("spec.partitions"),
+                        growth.ref() + ": " + LOSS + " of " + pipeline.ref(),
+                        "stop the publishers and let their retries end, then use hadron apply with: --allow-data-loss "
+                                + growth.ref()));
     }
 
     private boolean forwardsEvents() {

@@ -95,12 +95,16 @@ final class TopicChanges {
                         "the assignments do not match the new partitions, or the replication factor");
             }
         }
-        return ObjectEdit.put(
+        var grown =
                 new DesiredObject(
                         stream.name(),
                         stream.meta().labels(),
                         withPartitions(stream.spec(), topic.count()),
-                        Origin.NONE));
+                        Origin.NONE);
+        // A user of Kafka does not expect that a pipeline may repeat its work.
+        return view.pipelinesOf(stream.id()).isEmpty()
+                ? ObjectEdit.put(grown)
+                : ChangeSet.apply("", List.of(grown), ChangeSet.Options.NONE);
     }
 
     static StreamSpec withPartitions(StreamSpec spec, int count) {

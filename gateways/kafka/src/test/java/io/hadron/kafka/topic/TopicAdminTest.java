@@ -123,6 +123,22 @@ class TopicAdminTest {
     }
 
     @Test
+    void anInputDoesNotGrowWhileItsTriggersMayBeRepeated() {
+        node.apply(
+                """
+                {kind: Stream, metadata: {name: %1$s}}
+                ---
+                {kind: Pipeline, metadata: {name: %1$s}, spec: {input: %1$s, stages: [{name: a}]}}
+                """
+                        .formatted(name));
+        try (var publisher = node.hadron().publisher(name)) {
+            publisher.publish(Event.ofType("go", "").key("k").id("1"));
+        }
+
+        assertThat(calls.grow(name, 2)).isEqualTo(Errors.POLICY_VIOLATION);
+    }
+
+    @Test
     void aWaitingInstanceGetsItsEventAfterItsInputHasGrown() {
         node.apply(
                 """
@@ -130,7 +146,7 @@ class TopicAdminTest {
                 ---
                 kind: Pipeline
                 metadata: {name: %1$s}
-                spec: {input: %1$s, triggers: [go], stages: [{name: w, await: {types: [ok]}}]}
+                spec: {input: %1$s, triggers: [go], dedupe: 0s, stages: [{name: w, await: {types: [ok]}}]}
                 """
                         .formatted(name));
         try (var publisher = node.hadron().publisher(name)) {

@@ -219,7 +219,8 @@ public record BacklogCollector(
                 summed(parts, ObjectBacklog::getCalleesMap),
                 results,
                 summed(parts, ObjectBacklog::getAwaitedMap),
-                parts.stream().mapToLong(ObjectBacklog::getOwing).sum());
+                parts.stream().mapToLong(ObjectBacklog::getOwing).sum(),
+                parts.stream().anyMatch(ObjectBacklog::getRemembersIds));
     }
 
     private static Map<String, Long> summed(

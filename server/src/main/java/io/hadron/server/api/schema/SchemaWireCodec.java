@@ -64,8 +64,8 @@ public final class SchemaWireCodec {
                         .setObject(ref(change.ref()))
                         .addAllWarnings(consequences.warnings(change.ref()))
                         .addAllWarnings(DocumentKeyMasker.warnings(change))
-                        .setLosesData(!change.losses().isEmpty())
-                        .setLoss(String.join("; ", change.losses()));
+                        .setLosesData(!consequences.losses(change).isEmpty())
+                        .setLoss(String.join("; ", consequences.losses(change)));
         change.fields()
                 .forEach(field ->
                         wire.addFields(

@@ -139,13 +139,14 @@ public final class Stage implements AutoCloseable {
     }
 
     /** Applies DDL, and retries while too few nodes are up. */
-    void applyInTime(String ddl) throws InterruptedException {
+    void applyInTime(String ddl, String... allowDataLoss) throws InterruptedException {
+        ChangeSet changes = ChangeSet.of("harness.yaml", ddl);
         boolean applied =
                 await(
                         TRAFFIC_WITHIN,
                         () -> {
                             try {
-                                apply(ddl);
+                                client.admin().apply(changes.withAllowDataLoss(List.of(allowDataLoss)));
                                 return true;
                             } catch (HadronException e) {
                                 return false;
