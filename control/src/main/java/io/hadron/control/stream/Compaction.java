@@ -159,9 +159,10 @@ public final class Compaction implements LogCleaning.Listener {
     }
 
     private void confirm(ControlGroup group) {
+        long finishedEnd = partition.trims().hold().checkTombstones();
         // A leaving node cleans nothing, and may return with its old data.
         if (group.leaving().isEmpty()) {
-            machine.confirmed(poll().confirmed(machine.offer(), others(group)));
+            machine.confirmed(poll().confirmed(machine.offer(), others(group)), finishedEnd);
         }
     }
 
@@ -285,6 +286,11 @@ public final class Compaction implements LogCleaning.Listener {
 
     boolean awaitsPurge() {
         return isActive() && isOn() && machine.awaitsPurge();
+    }
+
+    /** Returns the offset after the first tombstone that has outlived its time; 0 = none has. */
+    long firstDueEnd() {
+        return isOn() ? machine.firstDueEnd() : 0;
     }
 
     public Marks marks() {

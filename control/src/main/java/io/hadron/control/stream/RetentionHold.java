@@ -4,6 +4,7 @@ import io.hadron.control.stream.PartitionListener.Position;
 import io.hadron.core.cluster.RecordHolders;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * Keeps age from deleting the records of a partition that its {@linkplain RecordHolders holders}
- * have not finished, and reports the holders that are in the way of a limit.
+ * have not finished, and compaction from removing such tombstones. It reports the holders that are in the way of a limit.
  *
  * <p>A record is finished only if both the committed and the present progress say so: a failover
  * may take the present one back, and a seek the committed one. A holder whose progress is unknown
@@ -65,13 +66,15 @@ public final class RetentionHold {
     void renew(Runnable released) {
         Map<ObjectId, Position> present = positions();
         PartitionListener consumers = partition.watchers().listener();
+        Retention retention = partition.spec().retention();
         overtakenMs.keySet().retainAll(present.keySet());
         letters.search();
         if (present.isEmpty()) {
             clear();
         } else if (consumers == null) {
             committed = present; // no position comes from a consumer log
-        } else if (partition.spec().retention().time() != null && !present.equals(committed)) {
+        } else if ((retention.time() != null || retention.compact())
+                && !present.equals(committed)) {
             consumers.whenCommitted(() -> {
                 committed = present;
                 if (expiredEnd > partition.firstOffset()) {
@@ -98,6 +101,13 @@ public final class RetentionHold {
         return Math.max(0, end);
     }
 
+    /** The leader's check of a compacted partition. Returns the {@link #finishedEnd}. */
+    long checkTombstones() {
+        renew(() -> {});
+        report();
+        return finishedEnd();
+    }
+
     /** Retention is about to delete the records below an offset. Only size passes a holder. */
     public void deleting(long mark) {
         if (mark > partition.firstOffset()) {
@@ -122,10 +132,14 @@ public final class RetentionHold {
         if (partition.isClosed()) {
             return;
         }
+        Compaction compaction = partition.tables().compactionOrNull();
+        long tombstoneEnd = compaction == null ? 0 : compaction.firstDueEnd();
         List<Report> found = new ArrayList<>();
         positions()
                 .forEach((holder, position) -> {
-                    long held = letters.isInDoubt(holder) ? 0 : recordsBelow(expiredEnd, position);
+                    long aged = letters.isInDoubt(holder) ? 0 : recordsBelow(expiredEnd, position);
+                    // The cleaner knows only its first tombstone.
+                    long held = Math.max(aged, Math.min(1, recordsBelow(tombstoneEnd, position)));
                     long lost = isOvertaken(holder, position) ? position.lost() : 0;
                     if (held > 0 || lost > 0) {
                         found.add(new Report(holder, held, lost));

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Names the <em>holders</em> of a stream: the pipelines and groups whose unfinished records {@code
- * retention.time} does not delete. A sink holds through its group. A dead letter is unfinished until
+ * retention.time} and {@code tombstoneTime} do not delete. A sink holds through its group. A dead letter is unfinished until
  * its owner has redriven or purged it.
  */
 public final class RecordHolders {
@@ -65,8 +65,7 @@ public final class RecordHolders {
     }
 
     private static boolean needsHolders(MetadataView view, Retention retention) {
-        return isOn(view.featureLevel(), retention)
-                && (retention.time() != null || retention.size() != null);
+        return isOn(view.featureLevel(), retention) && retention.removesRecords();
     }
 
     /** Tells whether a stream has a holder, which also keeps a delayed record until it is due. */

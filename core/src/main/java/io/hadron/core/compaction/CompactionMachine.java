@@ -172,12 +172,22 @@ public final class CompactionMachine {
         return offer.min(new Marks(clean.end(), common, clean.end(), purge));
     }
 
-    /** Takes the part of this leader's offers that all holders of the log have confirmed. */
-    public void confirmed(Marks byAll) {
+    /**
+     * Takes the part of this leader's offers that all holders of the log have confirmed.
+     *
+     * @param finishedEnd a group or a pipeline still needs the tombstones from this offset on
+     */
+    public void confirmed(Marks byAll, long finishedEnd) {
         common = Math.max(common, byAll.clean());
-        if (byAll.due() > inheritedEnd) {
-            purge = Math.max(purge, byAll.due());
+        long end = Math.min(byAll.due(), finishedEnd);
+        if (end > inheritedEnd) {
+            purge = Math.max(purge, end);
         }
+    }
+
+    /** Returns the offset after the first tombstone or marker if its time has passed, else 0. */
+    public long firstDueEnd() {
+        return clean.firstPurgeable() < offer().due() ? clean.firstPurgeable() + 1 : 0;
     }
 
     public RemovedTombstones removed() {

@@ -7,8 +7,8 @@ package io.hadron.core.compaction;
  * @param clean the end of the last finished pass
  * @param common the lowest clean mark of all replicas
  * @param due the common mark of one {@code tombstoneTime} ago
- * @param purge the due mark that all replicas have confirmed; tombstones and markers below it may
- *     go
+ * @param purge the due mark that all replicas have confirmed, as far as the consumers have
+ *     finished; tombstones and markers below it may go
  */
 public record Marks(long clean, long common, long due, long purge) {
     public static final Marks NONE = new Marks(0, 0, 0, 0);

@@ -78,7 +78,7 @@ public final class StreamFields {
                     .choice("unfinished", "delete", "keep", Retention::deletesUnfinished)
                     .since(FeatureLevel.SAFE_DEFAULTS, "retention.unfinished")
                     .doc(
-                            "With delete, time also deletes records that a group, a pipeline or a sink has not finished, and no finding reports such losses.");
+                            "With delete, time and tombstoneTime also delete records that a group, a pipeline or a sink has not finished, and no finding reports such losses.");
     public static final FieldTable<LocalRetention> LOCAL =
             RETENTION
                     .section("local", Retention::local)
@@ -264,9 +264,9 @@ public final class StreamFields {
         }
         LocalRetention local = local(fields);
         boolean deletesUnfinished = fields.get(DELETES_UNFINISHED);
-        if (deletesUnfinished && !fields.has(RETENTION_TIME) && !fields.has(RETENTION_SIZE)) {
+        if (deletesUnfinished && !compact && !fields.has(RETENTION_TIME) && !fields.has(RETENTION_SIZE)) {
             fields.problem(
-                    DELETES_UNFINISHED, "has no effect without 'time' or 'size'", "remove it");
+                    DELETES_UNFINISHED, "has no effect without 'time', 'size' or 'compact'", "remove it");
         }
         fields.finish();
         return new Retention(

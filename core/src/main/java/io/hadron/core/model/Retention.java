@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param tombstoneTime how long a tombstone stays after all replicas have applied it
  * @param compactWithin how long a record waits for a pass at most; null for {@code tombstoneTime}
  * @param local null unless old records move to the tier. The other limits cover the whole log
- * @param deletesUnfinished whether {@code time} also deletes records that a consumer still needs
+ * @param deletesUnfinished whether {@code time} and {@code tombstoneTime} also delete records that
+ *     a consumer still needs
  */
 public record Retention(
         @Nullable Duration time,
@@ -90,6 +91,11 @@ public record Retention(
                 time, size, compact, compactAfter, tombstoneTime, compactWithin, local, deletes);
     }
 
+    /** Whether a limit or key compaction applies. */
+    public boolean removesRecords() {
+        return time != null || size != null || compact;
+    }
+
     /** Whether old records move to the tier. Packs may remain after this has become false. */
     public boolean isTiered() {
         return local != null;
@@ -104,7 +110,7 @@ public record Retention(
     public boolean losesDataWhenChangedTo(Retention next) {
         return isShorter(time, next.time)
                 || isShorter(size, next.size)
-                || (next.time != null && next.deletesUnfinished && !deletesUnfinished);
+                || ((next.time != null || next.compact) && next.deletesUnfinished && !deletesUnfinished);
     }
 
     /** This text is part of stored fingerprints, so newer fields appear only if they are set. */

@@ -129,7 +129,7 @@ class CompactionMachineTest {
     @Test
     void theStoredFormStays() {
         machine.finished(new CleanPart(3, 4, 5, 6, 7, true));
-        machine.confirmed(new Marks(2, 0, 1, 0));
+        machine.confirmed(new Marks(2, 0, 1, 0), NONE);
         tick(8, 9);
         byte[] stored = machine.encode();
         assertThat(HexFormat.of().formatHex(stored).replace("00".repeat(7) + "0", " "))
@@ -194,7 +194,7 @@ class CompactionMachineTest {
 
     private static void waitForPurge(CompactionMachine leader) {
         for (long days = 0; days < 4; days++) {
-            leader.confirmed(leader.offer());
+            leader.confirmed(leader.offer(), NONE);
             leader.tick(10, TIMES, days * 86_400_000);
         }
     }

@@ -65,7 +65,7 @@ final class ChangedDefaults {
                 "maxDeliveries takes effect, so a failing message is given up",
                 "remove maxDeliveries, before the upgrade"),
         UNFINISHED_RECORDS(
-                "retention.time spares records that a group, a pipeline or a sink has not finished, and dead letters that nobody has redriven",
+                "retention.time and tombstoneTime spare records that a group, a pipeline or a sink has not finished, and dead letters that nobody has redriven",
                 "write retention.unfinished: delete, after the upgrade"),
         UNCHECKED(
                 "the effect is unknown, since this version cannot read the document",
@@ -207,7 +207,11 @@ final class ChangedDefaults {
     private void checkHeld(ObjectRef holder, @Nullable ObjectName stream) {
         if (stream != null) {
             QualifiedName name = holder.qualified().sibling(stream);
-            addIf(expires(name), Rule.UNFINISHED_RECORDS, ObjectRef.stream(name));
+            StreamSpec spec = stream(name);
+            addIf(
+                    expires(name) || (spec != null && spec.retention().compact()),
+                    Rule.UNFINISHED_RECORDS,
+                    ObjectRef.stream(name));
         }
     }
 

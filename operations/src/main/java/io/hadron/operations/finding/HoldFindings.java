@@ -77,7 +77,7 @@ public final class HoldFindings {
         }
         if (hold.held() > 0) {
             String text =
-                    "The %s %s holds at least %s of %s beyond retention.time, so the stream grows."
+                    "The %s %s holds at least %s of %s beyond the stream's retention, so the stream grows."
                             .formatted(kind, name, Plural.of(hold.held(), "record"), hold.stream());
             found.add(
                     Kind.HELD_RECORDS

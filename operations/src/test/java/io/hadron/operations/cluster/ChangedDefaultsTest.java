@@ -53,13 +53,13 @@ class ChangedDefaultsTest {
                     ordering: none, before       | Connector/default/hook
                     deadLetter: none             | Group/default/counting
                     remove maxDeliveries         | Group/default/counting
-                    retention.unfinished: delete | Stream/default/orders
+                    retention.unfinished: delete | Stream/default/orders Stream/default/prices
                     """)
-    void eachChangeNamesOnlyTheObjectsThatItConcerns(String keep, String object) {
+    void eachChangeNamesOnlyTheObjectsThatItConcerns(String keep, String objects) {
         assertThat(ChangedDefaults.of(STORED))
                 .filteredOn(change -> change.keep().contains(keep))
                 .singleElement()
-                .satisfies(change -> assertThat(change.objects()).containsExactly(object));
+                .satisfies(change -> assertThat(change.objects()).containsExactly(objects.split(" ")));
     }
 
     @Test

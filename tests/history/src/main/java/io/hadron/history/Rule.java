@@ -104,7 +104,7 @@ public enum Rule {
     L2_REPLICAS_AGREE,
     /** A reader that finishes within the tombstone time gets the newest value of each key. */
     L3_READERS_AGREE,
-    /** Every message is finished, was replaced, or is a tombstone that a slow group has missed. */
+    /** Every message is finished or was replaced, also a tombstone. */
     L4_FINISHED_OR_REPLACED,
     /**
      * A mirror holds only committed records of its source, at their offsets. Missing ones were

@@ -141,11 +141,11 @@ public final class CompactionChecker {
                 });
     }
 
-    /** A slow group may miss a tombstone, but never the value of a key. */
+    /** A group gets the newest record of each key, also a tombstone, however slow it is. */
     private void checkFinished(ObjectId group) {
         for (long offset : log.newest().values()) {
             SimUpdate update = SimUpdate.of(Objects.requireNonNull(log.visible().get(offset)));
-            if (!update.deletes() && !acks.getOrDefault(group, Set.of()).contains(offset)) {
+            if (!acks.getOrDefault(group, Set.of()).contains(offset)) {
                 broken(Rule.L4_FINISHED_OR_REPLACED, "group " + group + " has passed " + update);
             }
         }

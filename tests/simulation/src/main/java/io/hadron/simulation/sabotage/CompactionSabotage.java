@@ -36,7 +36,8 @@ public final class CompactionSabotage {
             partition.configure(
                     spec.withRetention(
                             spec.retention()
-                                    .compacted(spec.retention().compactAfter(), Duration.ZERO)));
+                                    .compacted(spec.retention().compactAfter(), Duration.ZERO)
+                                    .withDeletesUnfinished(true)));
         } else if (bug == PlantedBug.THINNED_IS_GAP && consumers != null && consumers.isLeading()) {
             for (ObjectId group : consumers.machine().groups()) {
                 long head = Objects.requireNonNull(consumers.machine().report(group)).head();

@@ -30,6 +30,7 @@ class CompactionTest {
     private static final TestNode NODE = TestNode.shared();
     private static final String QUICK =
             "retention: {compact: true, compactAfter: 1s, tombstoneTime: 1s}";
+    private static final String HASTY = QUICK.replace("}", ", unfinished: delete}");
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final String namespace = NODE.namespace();
@@ -130,7 +131,7 @@ class CompactionTest {
         ok(run("pub s keyless"));
         ok(run("pub s --key-separator : a:second b:old b: a:third"));
         assertThat(run("group next held --nack 1ms").out()).contains("first");
-        assertThat(apply("Stream", "s", QUICK).out()).contains("skips replaced messages");
+        assertThat(apply("Stream", "s", HASTY).out()).contains("skips replaced messages");
         awaitClean(stream);
 
         for (String start : List.of("--from first", "--from 2", "--from 1h", "--last 3")) {
@@ -192,8 +193,28 @@ class CompactionTest {
     }
 
     @Test
-    void onlyAGroupThatHasMissedTombstonesIsTold() {
+    void aGroupThatHoldsATombstoneIsNamedUntilItHasFinishedIt() {
         apply("Stream", "s", QUICK);
+        apply("Group", "cache", "stream: s");
+        ok(run("pub s --key a 1"));
+        ok(run("sub s --group cache --count 1"));
+        ok(run("pub s --key a --delete"));
+        ok(run("pub s --key b 1"));
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() ->
+                        assertThat(run("group describe cache").err())
+                                .contains("cache holds at least 1 record of " + stream));
+
+        assertThat(ok(run("sub s --group cache --count 2 --format %k,")).out().split(","))
+                .containsExactlyInAnyOrder("a", "b");
+        awaitClean(stream);
+        assertThat(run("group describe cache").err()).doesNotContain("holds");
+    }
+
+    @Test
+    void onlyAGroupThatHasMissedTombstonesIsTold() {
+        apply("Stream", "s", HASTY);
         List.of("slow", "unused").forEach(group -> apply("Group", group, "stream: s"));
         ok(run("pub s --key-separator : a:1 b:1 c:1"));
         ok(run("sub s --group slow --count 3"));

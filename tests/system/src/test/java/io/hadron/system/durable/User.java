@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** The calls of one fixture. In all texts, a dollar sign stands for the fixture's own name. */
 final class User {
     static final String COMPACTED =
-            "retention: {compact: true, compactAfter: 1s, compactWithin: 1s, tombstoneTime: 1s}";
+            "retention: {compact: true, compactAfter: 1s, compactWithin: 1s, tombstoneTime: 1s, unfinished: delete}";
 
     /**
      * Compaction keeps the last record. A tombstone of this key, which users ignore, lets all
