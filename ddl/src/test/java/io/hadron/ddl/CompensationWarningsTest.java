@@ -76,7 +76,9 @@ class CompensationWarningsTest {
                     refused | PAID / bill; after: [ship] / refund; !onFailure: [bill]; UNDO / sorry; onFailure: [ship]«→; undoes: []» | ends after sorry
                     refused | PAID / bill; after: [ship] / refund; !onFailure: [bill«→, ship»]; UNDO / sorry; onFailure: [ship, bill]; undoes: [] | ends after sorry
                     refused | charge; MAYBE / ship / coupon; onFailure: [ship]; !dependencies: [charge.o, charge.x] / refund; onFailure: [ship]; UNDO«→; undoes: [charge]» | if refund undoes charge, say so in its 'undoes'
-                    warned  | charge; ONE / w; after: [charge]; WAIT / refund; onFailure: [w]; UNDO; ONE / tell; «→onFailure: [w]; »!dependencies: [refund.o] | give it onFailure: [w]
+                    refused | charge; ONE / w; after: [charge]; WAIT / refund; onFailure: [w]; UNDO; ONE / tell; «→onFailure: [w]; »!dependencies: [refund.o] | give it onFailure: [w]
+                    refused | charge; ONE / w; after: [charge]; WAIT / refund; onFailure: [w]; UNDO; ONE / tell; «→undoes: []; »!dependencies: [refund.o] | or 'undoes'
+                    refused | PAID / bill; after: [ship] / refund; !onFailure: [bill«→, ship»] / sorry; onFailure: [ship] | ends after sorry without refund
                     """)
     void theAdviceEndsTheHazard(String verdict, String stages, String text) {
         String document = document(stages.replaceAll(MENDED, "$1"));

@@ -111,7 +111,7 @@ class LoopRulesTest {
                     unique: key | a; !outputs: [{name: o, stream: in}] | drops the trigger
                     unique: key | a; outputs: [{name: o, stream: in}] / w; after: [a]; await: {types: [due]} | ''
                     '' | a; outputs: [{name: o, stream: in}] | ''
-                    '' | a; ONE / b; after: [a]; AGAIN; LOOP / c; after: [b] / u; !onFailure: [c]; dependencies: [a.o] | u does not undo a of the finished rounds
+                    '' | a; ONE / b; after: [a]; AGAIN; LOOP / u; !onFailure: [a, b]; dependencies: [a.o] | u does not undo a of the finished rounds
                     '' | a; ONE / b; after: [a]; AGAIN; LOOP / c; after: [b] / u; onFailure: [b, c]; dependencies: [a.o]; uses: [b.o] | ''
                     '' | a; ONE / b; after: [a]; AGAIN; LOOP / u; onFailure: [b]; dependencies: [a.o] | ''
                     """)
@@ -135,6 +135,18 @@ class LoopRulesTest {
                     .startsWith(line + " ")
                     .contains(message);
         }
+    }
+
+    @Test
+    void refusesToUndoOnlyTheLastRoundAfterALaterFailure() {
+        String stages =
+                "a; ONE / b; after: [a]; AGAIN; LOOP / c; after: [b] / u; onFailure: [a, b, c]; dependencies: [a.o]";
+
+        assertThat(parse(document("", stages)).lint())
+                .singleElement()
+                .asString()
+                .contains("if c is given up, u does not undo a of the finished rounds", "'uses'");
+        assertThat(parse(document("", stages + "; uses: [b.o]")).lint()).isEmpty();
     }
 
     @ParameterizedTest

@@ -252,12 +252,12 @@ final class CompensationWarnings {
                                 failure.name(),
                                 "if %s is given up, the instance ends %s without %s: a stage that is only stopped calls no onFailure stage"
                                         .formatted(failure.name(), end, node.name()),
-                                "if %s undoes %s, add %s to its 'onFailure', and else give it 'undoes: []'"
+                                "if %s undoes %s, add %s to its 'onFailure', and else give it 'undoes: []', or name there the stages that it undoes"
                                         .formatted(
                                                 node.name(),
                                                 work.orElseThrow().name(),
                                                 failure.name()),
-                                handlers(run, failure).findAny().isEmpty()));
+                                true));
     }
 
     /**
@@ -310,14 +310,17 @@ final class CompensationWarnings {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** A handler without inputs and {@code undoes} may be a reminder, followed by ordinary work. */
+    /** A handler that names no work in {@code undoes} may be a reminder, followed by ordinary work. */
     private void checkCancellable(Node node) {
-        if (node.isHandler() || !node.recovering()) {
+        if (node.isHandler() || !node.recovering() || node.spec().undoes() != null) {
             return;
         }
         for (Dependency need : node.needs()) {
             Node handler = graph.node(need.stage());
-            if (handler.recovering() && Undoing.handlesTimeouts(graph, handler)) {
+            List<String> undone = handler.spec().undoes();
+            if (handler.recovering()
+                    && Undoing.handlesTimeouts(graph, handler)
+                    && (undone == null || undone.isEmpty())) {
                 String wait = handler.spec().onFailure().getFirst();
                 warn(
                         node,
@@ -325,12 +328,9 @@ final class CompensationWarnings {
                         handler.name(),
                         "%s depends on the onFailure stage %s, so it counts as compensation and also runs after a cancellation"
                                 .formatted(node.name(), handler.name()),
-                        "give %1$s 'onTimeout: continue', and replace 'onFailure' of %2$s by the dependency %1$s.timeout; or, if %3$s is compensation, give it onFailure: [%1$s]"
+                        "give %1$s 'onTimeout: continue', and replace 'onFailure' of %2$s by the dependency %1$s.timeout; or, if %3$s is compensation, give it onFailure: [%1$s] or 'undoes'"
                                 .formatted(wait, handler.name(), node.name()),
-                        handler.spec().undoes() == null
-                                && node.spec().undoes() == null
-                                && handler.needs().isEmpty()
-                                && handler.spec().uses().isEmpty());
+                        true);
             }
         }
     }

@@ -7,6 +7,7 @@ import io.hadron.core.model.RepeatSpec;
 import io.hadron.core.model.StageSpec.Dependency;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -62,13 +63,14 @@ final class LoopWarnings {
                             + (cancels
                                     ? "a cancellation does not reach it, and the work goes on"
                                     : "'unique' drops the trigger while this instance is open"),
-                    "for a loop, use 'repeat', whose rounds belong to one instance");
+                    "for a loop, use 'repeat', whose rounds belong to one instance",
+                    false);
         }
     }
 
     /**
      * A compensation that names only later stages of the round undoes that round, as its author
-     * expects.
+     * expects. After a failure outside the loop, nothing sets the last round apart from the others.
      */
     private void checkRounds(Node end) {
         BitSet body = RepeatSpec.body(spec, spec.stageIndex(end.name()));
@@ -82,26 +84,29 @@ final class LoopWarnings {
                     continue;
                 }
                 graph.nodes(undo.named())
-                        .filter(named -> !repeats.test(named) || !named.follows(work))
-                        .findFirst()
+                        .filter(named ->
+                                repeats.test(named) ? !named.follows(work) : !work.follows(named))
+                        .min(Comparator.comparing((Node named) -> repeats.test(named)))
                         .ifPresent(named ->
                                 warn(
                                         undo,
                                         ".onFailure",
                                         "if %s is given up, %s does not undo %s of the finished rounds"
                                                 .formatted(named.name(), undo.name(), work.name()),
-                                        "carry what must be undone in %s, and add that output to 'uses' of %s"
-                                                .formatted(again, undo.name())));
+                                        "carry what must be undone in %s, and add that output to 'uses' of %s; its handler then decides which rounds stand"
+                                                .formatted(again, undo.name()),
+                                        !repeats.test(named)));
             }
         }
     }
 
-    private void warn(Node node, String field, String message, String advice) {
+    private void warn(Node node, String field, String message, String advice, boolean harmful) {
         warnings.add(
                 new Warning(
                         pipeline.ref(),
                         pipeline.origin().of(graph.path(node) + field),
                         message,
-                        advice));
+                        advice,
+                        harmful));
     }
 }

@@ -131,12 +131,12 @@ public final class PipelineHazards {
     }
 
     private void checkStages(DesiredObject pipeline, PipelineSpec spec) {
-        List<Warning> found = CompensationWarnings.of(pipeline, spec);
+        List<Warning> found = ofStages(pipeline, spec);
         PipelineInfo now = state.pipeline(pipeline.name());
         List<String> known =
                 now == null || found.stream().noneMatch(Warning::harmful)
                         ? List.of()
-                        : CompensationWarnings.of(pipeline, now.spec()).stream()
+                        : ofStages(pipeline, now.spec()).stream()
                                 .filter(Warning::harmful)
                                 .map(Warning::message)
                                 .toList();
@@ -149,7 +149,12 @@ public final class PipelineHazards {
                 warnings.add(hazard);
             }
         }
-        warnings.addAll(LoopWarnings.of(pipeline, spec));
+    }
+
+    private static List<Warning> ofStages(DesiredObject pipeline, PipelineSpec spec) {
+        List<Warning> found = new ArrayList<>(CompensationWarnings.of(pipeline, spec));
+        found.addAll(LoopWarnings.of(pipeline, spec));
+        return found;
     }
 
     private void checkRetention(DesiredObject pipeline, PipelineSpec spec) {
