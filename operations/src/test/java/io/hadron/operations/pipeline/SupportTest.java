@@ -260,6 +260,23 @@ class SupportTest {
     }
 
     @Test
+    void aParkedInstanceThatBlocksItsKeyIsAFinding() {
+        apply("triggers: [tick], unique: key, stages: [{name: report}]");
+        work("report", _ -> StageOutcome.reject("no"));
+        String id = publish(Event.ofType("tick", "{}").key("nightly"));
+        assertThat(show(id).instance().state()).isEqualTo("PARKED");
+
+        publish(Event.ofType("tick", "{}").key("nightly"));
+        call.client().settle();
+
+        assertThat(findings(Finding.Kind.PARKED_STAGE))
+                .singleElement()
+                .extracting(Finding::text)
+                .asString()
+                .contains("next runs of a schedule", "dropped 1 duplicate");
+    }
+
+    @Test
     void aRunTellsHowItEnds() {
         apply("triggers: [made], unique: key, stages: [" + CHARGE + "]");
         assertThat(run("a", "fine", Duration.ofMillis(1)).shortfall())
