@@ -76,7 +76,6 @@ class ChangeWarningsTest {
                     g   | ordering: key | ordering: key, onFailure: skip | no longer holds its key
                     g   | maxInFlight: 1 | '' | the strict order ends
                     g   | openTransactions: wait | '' | may pass the records of open transactions
-                    g   | deadLetter: dead | deadLetter: out | earlier dead letters stay on dead
                     g   | '' | deadLetter: none | rejected messages are dropped
                     g   | deadLetter: dead | '' | failing messages come again without end
                     g   | '' | maxDeliveries: 2 | with 2 attempts become dead letters
@@ -84,7 +83,6 @@ class ChangeWarningsTest {
                     g   | deadLetter: dead | deadLetter: dead, maxDeliveries: 2 | with 2 attempts become dead letters
                     g   | start: first | start: latest | use hadron group seek
                     p   | '' | ordering: key | does not cover open instances
-                    p   | deadLetter: dead | '' | earlier dead letters stay on dead
                     p   | '' | history: 1 | cannot be rerun
                     p   | start: first | start: latest | start does not move
                     p   | '' | triggers: [a.b] | events that wait in the stream
@@ -95,6 +93,29 @@ class ChangeWarningsTest {
     void aChangeNamesWhatItBreaks(String name, String before, String after, String warning) {
         assertThat(warnings(schema(name, before), Schemas.changes(document(name, after)), BUSY))
                 .contains(warning);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    g | deadLetter: out
+                    g | deadLetter: none
+                    g | ''
+                    p | deadLetter: out
+                    p | ''
+                    """)
+    void leavingADeadLetterStreamIsALoss(String name, String after) {
+        MetadataState state = schema(name, "deadLetter: dead");
+        var plan = Planner.plan(state, Schemas.changes(document(name, after)));
+        var consequences = new Consequences(state, plan, _ -> BUSY);
+
+        assertThat(consequences.problems())
+                .singleElement()
+                .asString()
+                .contains("earlier dead letters stay on dead", "--allow-data-loss");
+        assertThat(consequences.losses(plan.changes().getFirst())).hasSize(1);
     }
 
     private static List<String> warningsOfLoop(boolean latest, String from, String to) {

@@ -70,7 +70,10 @@ class GroupEditsTest extends LocalTest {
             order("postponed");
             order("failed");
             hadron.advance(Duration.ofMinutes(10));
-            group(after);
+            hadron.admin()
+                    .apply(
+                            ChangeSet.of("f", document(after))
+                                    .withAllowDataLoss(List.of("Group/default/g")));
             hadron.advance(Duration.ofMinutes(10));
         }
         order("unread");

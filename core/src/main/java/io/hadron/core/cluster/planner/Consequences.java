@@ -9,7 +9,6 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.IssuerSpec;
 import io.hadron.core.model.Kind;
-import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.OnFailure;
 import io.hadron.core.model.OpenTransactions;
@@ -65,6 +64,7 @@ public final class Consequences {
         }
         new KeyedGrowth(state, backlogs, problems, this::warn, forgetting).check(plan);
         new OpenInstanceRules(state, backlogs, problems, this::warn).check(plan);
+        StrandedLetters.check(state, plan, problems, this::warn);
         IssuerWarnings.check(plan, this::warn);
         StreamWarnings.check(plan, this::warn);
         IdleSettings.check(plan, state.featureLevel(), this::warn);
@@ -92,6 +92,9 @@ public final class Consequences {
         List<String> losses = new ArrayList<>(change.losses());
         if (forgetting.contains(change.ref())) {
             losses.add(KeyedGrowth.LOSS);
+        }
+        if (isSafe()) {
+            StrandedLetters.loss(state, change).ifPresent(losses::add);
         }
         return losses;
     }
@@ -337,7 +340,6 @@ public final class Consequences {
         GroupSpec now = group.spec();
         ordering(group, now.ordering(), next.ordering(), "messages that the group has reached");
         orderOfGroup(group, now, next);
-        letters(group, now.deadLetter(), next.deadLetter());
         failures(group, now, next);
         if (!new TreeSet<>(now.types()).equals(new TreeSet<>(next.types()))) {
             warn(
@@ -397,7 +399,6 @@ public final class Consequences {
     private void pipelineChange(PipelineInfo pipeline, PipelineSpec next) {
         PipelineSpec now = pipeline.spec();
         ordering(pipeline, now.ordering(), next.ordering(), "open instances");
-        letters(pipeline, now.deadLetter(), next.deadLetter());
         new RevisionWarnings(
                         now, next, () -> backlogs.apply(pipeline), text -> warn(pipeline, text))
                 .check();
@@ -441,16 +442,6 @@ public final class Consequences {
                                     + begun
                                     + "; later ones may pass them"
                             : "the order of keys ends at once: later ones may pass " + begun);
-        }
-    }
-
-    private void letters(SchemaObject object, @Nullable ObjectName now, @Nullable ObjectName next) {
-        if (now != null && !now.equals(next)) {
-            warn(
-                    object,
-                    "earlier dead letters stay on "
-                            + now
-                            + ", where hadron dlq does not look; redrive them before this change");
         }
     }
 
