@@ -39,7 +39,12 @@ final class ChangedDefaults {
         UNKNOWN_OUTCOMES(
                 "a stage whose last attempt has no known outcome is parked, and starts no compensation",
                 "write retry.onUnknown: fail in the stage, after the upgrade"),
-        CANCELLATIONS("a cancellation runs the compensations", "cancel with --abandon"),
+        CANCELLATIONS(
+                "a cancellation runs the compensations, and parks one of finished work that lists no stopped stage",
+                "cancel with --abandon"),
+        CANCELLED_OUTPUTS(
+                "cancelOn and timeout wait for the outcome of a begun stage that publishes an output",
+                "write retry.onUnknown: fail in that stage, after the upgrade"),
         REPEATED_TRIGGERS(
                 "a trigger that repeats the source, id and key of another within 24h is dropped",
                 "write dedupe: 0s, after the upgrade"),
@@ -185,6 +190,15 @@ final class ChangedDefaults {
                 Rule.UNKNOWN_OUTCOMES,
                 ref);
         addIf(!compensations.isEmpty(), Rule.CANCELLATIONS, ref);
+        addIf(
+                compensations.isEmpty()
+                        && (!pipeline.events().cancelOn().isEmpty()
+                                || pipeline.end().timeout() != null)
+                        && stages.stream()
+                                .filter(ChangedDefaults::leavesUnknownOpen)
+                                .anyMatch(stage -> !stage.streams().isEmpty()),
+                Rule.CANCELLED_OUTPUTS,
+                ref);
         addIf(!pipeline.unique(), Rule.REPEATED_TRIGGERS, ref);
         addIf(
                 pipeline.end().historyTime() == null

@@ -74,6 +74,20 @@ class ChangedDefaultsTest {
                         assertThat(change.objects()).containsExactly("Stream/default/dead"));
     }
 
+    @Test
+    void aTimeoutIsNamedOnlyIfItMayWaitForAnOutput() {
+        String spec = "input: in, timeout: 2d, stages: [{name: a, outputs: [{name: o}]}]";
+        List<ObjectInfo> stored =
+                List.of(
+                        object("Pipeline", "bills", spec.replace("o}", "o, stream: out}")),
+                        object("Pipeline", "quiet", spec));
+        assertThat(ChangedDefaults.of(stored))
+                .filteredOn(change -> change.change().contains("cancelOn"))
+                .singleElement()
+                .satisfies(change ->
+                        assertThat(change.objects()).containsExactly("Pipeline/default/bills"));
+    }
+
     private static ObjectInfo deployed(String name, String branch, long revision) {
         ObjectInfo stream = object("Stream", name, "");
         return new ObjectInfo(stream.ref(), 1, 1, stream.yaml(), "", branch, revision);
