@@ -91,7 +91,19 @@ class PipelineHazardsTest {
         return new Consequences(
                 state,
                 Planner.plan(state, changes(documents)),
-                _ -> new Backlog(true, false, 0, 0, 0, Map.of(), Map.of(), 0, 0, Map.of(), OpenWork.NONE));
+                _ ->
+                        new Backlog(
+                                true,
+                                false,
+                                0,
+                                0,
+                                0,
+                                Map.of(),
+                                Map.of(),
+                                0,
+                                0,
+                                Map.of(),
+                                OpenWork.NONE));
     }
 
     private static void assertRefused(List<Problem> problems, int line, String reason) {

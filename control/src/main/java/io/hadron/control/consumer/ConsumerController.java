@@ -333,7 +333,8 @@ public final class ConsumerController implements LogListener, PartitionListener 
     public void holdLetters(long holder, Reply<Long> reply) {
         afterCommit(
                 log.term(),
-                Reply.<Long>of(term -> groups.deadLetters.hold.take(holder, term, reply), reply::fail));
+                Reply.<Long>of(
+                        term -> groups.deadLetters.hold.take(holder, term, reply), reply::fail));
     }
 
     public void releaseLetters(long holder, Reply<Long> reply) {

@@ -278,7 +278,9 @@ final class DeadLetterPublisher {
         LetterQueue queue = queueOf(letter);
         if (queue != null) {
             queue.retryBy(
-                    partition.shard().schedule(queue.failed(failure), () -> copyUnlessHeld(letter)));
+                    partition
+                            .shard()
+                            .schedule(queue.failed(failure), () -> copyUnlessHeld(letter)));
             hold.attemptEnded();
         }
     }

@@ -97,7 +97,8 @@ public final class GroupDefinitions implements GroupDirectory {
     }
 
     /**
-     * The machine takes new settings only with a higher revision. Feature level 20 changes the settings, so it adds one to the revision.
+     * The machine takes new settings only with a higher revision. Feature level 20 changes the
+     * settings, so it adds one to the revision.
      */
     private static long revision(MetadataView view, GroupInfo group) {
         boolean raised =

@@ -65,7 +65,8 @@ final class KeyInheritance {
                     "Give each record a key. With the instance's key, they would replace each other.");
         }
         if (lacksHeap(output)
-                || new UniqueMeetings(writer.metadata(), held).isMetTwice(declared, stream, output)) {
+                || new UniqueMeetings(writer.metadata(), held)
+                        .isMetTwice(declared, stream, output)) {
             return output;
         }
         return new ReportedOutput(

@@ -285,7 +285,12 @@ public final class PipelineOperations {
                 (id, _) ->
                         keys.read(
                                 List.of(request.getResult()),
-                                _ -> writer.view.parked(id, request.getOffset(), request.getStage(), item)));
+                                _ ->
+                                        writer.view.parked(
+                                                id,
+                                                request.getOffset(),
+                                                request.getStage(),
+                                                item)));
     }
 
     private void give(

@@ -103,7 +103,8 @@ public final class PipelineTerm {
                 case PipelineEffect.SendTasks(List<AssignedTask> tasks) ->
                         writer.afterCommit(() -> workers.send(tasks), () -> {});
                 case PipelineEffect.OfferAgain _ -> writer.shard.execute(writer::queueFlush);
-                case PipelineEffect.DismissWorkers(ObjectId id, String name) -> workers.dismiss(id, name);
+                case PipelineEffect.DismissWorkers(ObjectId id, String name) ->
+                        workers.dismiss(id, name);
             }
         }
 

@@ -5,8 +5,8 @@ import io.hadron.core.pipeline.view.PipelineView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells how many instances of one pipeline may start, by {@code maxParallel}, heap and disk, and why
- * work waits. Shard thread only.
+ * Tells how many instances of one pipeline may start, by {@code maxParallel}, heap and disk, and
+ * why work waits. Shard thread only.
  */
 record StartRoom(ObjectId id, PipelineWriter writer, RowLimits rows) {
     private static final long LONG_BACK_OFF_MS = 2_000;
@@ -68,7 +68,8 @@ record StartRoom(ObjectId id, PipelineWriter writer, RowLimits rows) {
     private boolean isHeld(PipelineView view) {
         return view.room() > 0
                 && of(view) == 0
-                && (view.head() < writer.partition.log().committedEnd() || !view.undecided().isEmpty());
+                && (view.head() < writer.partition.log().committedEnd()
+                        || !view.undecided().isEmpty());
     }
 
     /** Tells whether stages that return lists wait for heap. */

@@ -45,7 +45,8 @@ record UniqueMeetings(MetadataView metadata, Held task) {
         for (StageSpec stage : task.graph().spec().stages()) {
             CallSpec call = stage.call();
             if (call != null && (name.equals(call.with()) || name.equals(stage.each()))) {
-                PipelineInfo child = child(metadata.pipeline(task.ref().pipeline()), call.pipeline());
+                PipelineInfo child =
+                        child(metadata.pipeline(task.ref().pipeline()), call.pipeline());
                 if (child != null
                         && child.spec().unique()
                         && (calls(call.pipeline()) > 1 || feedsOwn(child))) {

@@ -13,7 +13,8 @@ import java.util.TreeMap;
 
 /**
  * Keeps age from deleting the records of a partition that its {@linkplain RecordHolders holders}
- * have not finished, and compaction from removing such tombstones. It reports the holders that are in the way of a limit.
+ * have not finished, and compaction from removing such tombstones. It reports the holders that are
+ * in the way of a limit.
  *
  * <p>A record is finished only if both the committed and the present progress say so: a failover
  * may take the present one back, and a seek the committed one. A holder whose progress is unknown

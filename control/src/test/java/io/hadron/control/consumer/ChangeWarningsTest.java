@@ -24,9 +24,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each warning of the guide on changes. */
 class ChangeWarningsTest {
     private static final Backlog BUSY =
-            new Backlog(true, false, 7, 3, 2, Map.of(), Map.of("a", 5L), 0, 0, Map.of(), OpenWork.NONE);
+            new Backlog(
+                    true, false, 7, 3, 2, Map.of(), Map.of("a", 5L), 0, 0, Map.of(), OpenWork.NONE);
     private static final Backlog LOOPING =
-            new Backlog(true, false, 7, 0, 0, Map.of(), Map.of("a", 5L, "b", 6L), 0, 0, Map.of(), OpenWork.NONE);
+            new Backlog(
+                    true,
+                    false,
+                    7,
+                    0,
+                    0,
+                    Map.of(),
+                    Map.of("a", 5L, "b", 6L),
+                    0,
+                    0,
+                    Map.of(),
+                    OpenWork.NONE);
     private static final String STAGE = "{name: a, outputs: [{name: o, stream: out}]}";
 
     private static String document(String name, String fields) {
@@ -213,7 +225,8 @@ class ChangeWarningsTest {
                     g  | maxDeliveries: 3      | maxDeliveries has no effect without deadLetter
                     """)
     void aWarningEndsWithItsCauseAtTheLevelOfSafeDefaults(String name, String after, String text) {
-        Backlog paused = new Backlog(true, true, 7, 0, 0, Map.of(), Map.of(), 0, 0, Map.of(), OpenWork.NONE);
+        Backlog paused =
+                new Backlog(true, true, 7, 0, 0, Map.of(), Map.of(), 0, 0, Map.of(), OpenWork.NONE);
         String[] stored = {document("in", ""), document("g", "")};
         ChangeSet change = Schemas.changes(document(name, after));
 
@@ -238,7 +251,17 @@ class ChangeWarningsTest {
                         deletion(
                                 "Pipeline/default/p",
                                 new Backlog(
-                                        false, false, 0, 0, 0, Map.of(), Map.of(), 0, 0, Map.of(), OpenWork.NONE)))
+                                        false,
+                                        false,
+                                        0,
+                                        0,
+                                        0,
+                                        Map.of(),
+                                        Map.of(),
+                                        0,
+                                        0,
+                                        Map.of(),
+                                        OpenWork.NONE)))
                 .contains("not all partitions answer");
     }
 

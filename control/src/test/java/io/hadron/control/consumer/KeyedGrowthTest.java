@@ -49,7 +49,17 @@ class KeyedGrowthTest {
             String pipeline, boolean complete, long keyed, long unread, String reason) {
         var backlog =
                 new Backlog(
-                        complete, false, keyed, 0, 0, Map.of(), Map.of(), keyed, unread, Map.of(), OpenWork.NONE);
+                        complete,
+                        false,
+                        keyed,
+                        0,
+                        0,
+                        Map.of(),
+                        Map.of(),
+                        keyed,
+                        unread,
+                        Map.of(),
+                        OpenWork.NONE);
         assertThat(of(pipeline, backlog, GROWN).problems())
                 .hasSize(reason.isEmpty() ? 0 : 1)
                 .allMatch(problem -> problem.message().contains(reason));
@@ -100,10 +110,21 @@ class KeyedGrowthTest {
             int level, String fields, boolean complete, long open, long unread, int refusals) {
         var backlog =
                 new Backlog(
-                        complete, false, open, 0, 0, Map.of(), Map.of(), open, unread, Map.of(), OpenWork.NONE);
+                        complete,
+                        false,
+                        open,
+                        0,
+                        0,
+                        Map.of(),
+                        Map.of(),
+                        open,
+                        unread,
+                        Map.of(),
+                        OpenWork.NONE);
 
         assertThat(of(level, fields + ", stages: [{name: a}]", backlog, GROWN).problems())
                 .hasSize(refusals)
-                .allMatch(problem -> problem.advice().endsWith("--allow-data-loss Stream/default/in"));
+                .allMatch(problem ->
+                        problem.advice().endsWith("--allow-data-loss Stream/default/in"));
     }
 }

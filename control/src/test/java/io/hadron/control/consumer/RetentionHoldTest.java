@@ -225,8 +225,7 @@ class RetentionHoldTest extends OnePartition {
             RecordHolders.of(schema, stream.id(), stream.spec().retention())
                     .forEach(holder -> holders.add(holder.ref().name()));
         }
-        assertThat(holders)
-                .containsExactlyInAnyOrder("billing", "redrive.own", "repairs");
+        assertThat(holders).containsExactlyInAnyOrder("billing", "redrive.own", "repairs");
     }
 
     /** The partition has the letters of two groups, and no group of its own. */

@@ -49,7 +49,9 @@ class SilentLeadersTest {
                         CALLER,
                         CHILD,
                         SAGA);
-        Backlog backlog = new Backlog(answers, false, 0, 0, 0, Map.of(), Map.of(), 0, 0, Map.of(), OpenWork.NONE);
+        Backlog backlog =
+                new Backlog(
+                        answers, false, 0, 0, 0, Map.of(), Map.of(), 0, 0, Map.of(), OpenWork.NONE);
         return new Consequences(state, Planner.plan(state, changes), _ -> backlog).problems();
     }
 

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Names the <em>holders</em> of a stream: the pipelines and groups whose unfinished records {@code
- * retention.time} and {@code tombstoneTime} do not delete. A sink or a source holds through its group. A dead letter is unfinished until
- * its owner has redriven or purged it.
+ * retention.time} and {@code tombstoneTime} do not delete. A sink or a source holds through its
+ * group. A dead letter is unfinished until its owner has redriven or purged it.
  */
 public final class RecordHolders {
     private RecordHolders() {}

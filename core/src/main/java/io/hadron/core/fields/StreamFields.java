@@ -264,9 +264,14 @@ public final class StreamFields {
         }
         LocalRetention local = local(fields);
         boolean deletesUnfinished = fields.get(DELETES_UNFINISHED);
-        if (deletesUnfinished && !compact && !fields.has(RETENTION_TIME) && !fields.has(RETENTION_SIZE)) {
+        if (deletesUnfinished
+                && !compact
+                && !fields.has(RETENTION_TIME)
+                && !fields.has(RETENTION_SIZE)) {
             fields.problem(
-                    DELETES_UNFINISHED, "has no effect without 'time', 'size' or 'compact'", "remove it");
+                    DELETES_UNFINISHED,
+                    "has no effect without 'time', 'size' or 'compact'",
+                    "remove it");
         }
         fields.finish();
         return new Retention(

@@ -54,7 +54,8 @@ public record TopicMapping(long largestRecord, int level) {
         }
         long mostBytes = Math.max(largestRecord, spec.maxRecordSize().bytes());
         Retention total = retention(configs);
-        // No config decides this field, and a document may have it only beside a limit or compaction.
+        // No config decides this field, and a document may have it only beside a limit or
+        // compaction.
         if (total.removesRecords()) {
             total = total.withDeletesUnfinished(spec.retention().deletesUnfinished());
         }

@@ -110,7 +110,9 @@ public record Retention(
     public boolean losesDataWhenChangedTo(Retention next) {
         return isShorter(time, next.time)
                 || isShorter(size, next.size)
-                || ((next.time != null || next.compact) && next.deletesUnfinished && !deletesUnfinished);
+                || ((next.time != null || next.compact)
+                        && next.deletesUnfinished
+                        && !deletesUnfinished);
     }
 
     /** This text is part of stored fingerprints, so newer fields appear only if they are set. */

@@ -59,7 +59,8 @@ class UncalledCompensationTest {
 
     @Test
     void aCalledRefundLeavesNothingToDecide() {
-        FlowRig rig = begun("check", "charge after=check out=paid", SHIP, REFUND, "sorry on=charge");
+        FlowRig rig =
+                begun("check", "charge after=check out=paid", SHIP, REFUND, "sorry on=charge");
         rig.run("check");
         rig.run("charge", 1);
         rig.give(Order.COMPENSATE, 0, "");

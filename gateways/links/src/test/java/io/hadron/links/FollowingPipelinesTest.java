@@ -224,7 +224,9 @@ class FollowingPipelinesTest {
         east.admin().pipelines().pause("grown/fulfil");
         String grown = SHOP.replace("partitions: 2", "partitions: 4").replace("NS", shop);
         east.admin()
-                .apply(ChangeSet.of("test", grown).withAllowDataLoss(List.of("Stream/grown/orders")));
+                .apply(
+                        ChangeSet.of("test", grown)
+                                .withAllowDataLoss(List.of("Stream/grown/orders")));
         Site.eventually(() ->
                 west.status("grown/orders", Probe.SOURCE_AND_PROGRESS).stream()
                                 .flatMap(row -> row.pipelines().stream())

@@ -166,10 +166,11 @@ class PipelineDefaultsTest extends LocalTest {
                     - {name: refund, onFailure: [ship], dependencies: [charge.o], undoes: [charge]}
                 """);
         List<String> charges = new CopyOnWriteArrayList<>();
-        hadron.stage("c", "charge").handle(task -> {
-            charges.add(task.idempotencyKey());
-            return output("paid");
-        });
+        hadron.stage("c", "charge")
+                .handle(task -> {
+                    charges.add(task.idempotencyKey());
+                    return output("paid");
+                });
         hadron.stage("c", "ship").handle(_ -> StageOutcome.reject("closed"));
         hadron.stage("c", "refund").handle(_ -> StageOutcome.done());
         String id = publish("k", "private");

@@ -97,7 +97,8 @@ final class Unparking {
                 && connector.spec().keyOrdered()) {
             RetryOrderCheck check = new RetryOrderCheck(call, connector);
             Set<Long> inOrder = check.inOrder(group);
-            staysParked = letter -> letter.keyBuffer() != null && !inOrder.contains(letter.offset());
+            staysParked =
+                    letter -> letter.keyBuffer() != null && !inOrder.contains(letter.offset());
             doubt = check.doubt();
         }
     }

@@ -33,7 +33,9 @@ final class RepeatedTriggers {
     /** Null unless the owner is one of these pipelines. */
     private final @Nullable SpecView own;
 
-    /** Hashes of the keys that were sent to an owner with {@code unique}. It may not have read them. */
+    /**
+     * Hashes of the keys that were sent to an owner with {@code unique}. It may not have read them.
+     */
     private final Set<UUID> sentKeys = new HashSet<>();
 
     private int level;
@@ -53,7 +55,9 @@ final class RepeatedTriggers {
         this.own = owner.pipeline() ? untold.get(owner.fullName()) : null;
     }
 
-    /** Throws if the owner would start nothing, since the letter would count as sent all the same. */
+    /**
+     * Throws if the owner would start nothing, since the letter would count as sent all the same.
+     */
     void requireStart(Message record) {
         if (own == null) {
             return;
@@ -97,8 +101,9 @@ final class RepeatedTriggers {
     }
 
     /**
-     * Below feature level 20, a pipeline with {@code unique} would drop its own letter as a repeated
-     * trigger. From then on it knows the letter, and the id must stay for the other consumers.
+     * Below feature level 20, a pipeline with {@code unique} would drop its own letter as a
+     * repeated trigger. From then on it knows the letter, and the id must stay for the other
+     * consumers.
      */
     Event withFreshId(Event event, Message letter, Message whole) {
         return level < FeatureLevel.SAFE_DEFAULTS

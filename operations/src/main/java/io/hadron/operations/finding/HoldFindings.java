@@ -15,7 +15,8 @@ import java.util.Set;
 
 /** The rules for consumers that are in the way of retention. Paused ones count too. */
 public final class HoldFindings {
-    private static final Set<String> CONCERNED = Set.of("Stream", "Group", "Pipeline", "Connector", "Job");
+    private static final Set<String> CONCERNED =
+            Set.of("Stream", "Group", "Pipeline", "Connector", "Job");
 
     private HoldFindings() {}
 

@@ -61,7 +61,8 @@ public final class Stages {
         return info.timeline().reversed().stream()
                 .filter(step -> step.kind().equals("PARKED"))
                 .findFirst()
-                .filter(step -> StoredTexts.isUndecided(step) && parked(info).contains(step.stage()));
+                .filter(step ->
+                        StoredTexts.isUndecided(step) && parked(info).contains(step.stage()));
     }
 
     /** Returns the last reason at a stage; empty = at the parked stages, or else at any. */

@@ -24,12 +24,14 @@ public final class ChangeOperations {
      * Returns the changes that {@link #apply} would make. With problems, the report fails as apply
      * would.
      */
-    public static Report<ChangeReport> plan(Call call, ChangeSet changes, LeftoverPolicy leftovers) {
+    public static Report<ChangeReport> plan(
+            Call call, ChangeSet changes, LeftoverPolicy leftovers) {
         GroupStarts.check(call, changes);
         return planned(call.admin().plan(changes, leftovers));
     }
 
-    public static Report<ChangeReport> apply(Call call, ChangeSet changes, LeftoverPolicy leftovers) {
+    public static Report<ChangeReport> apply(
+            Call call, ChangeSet changes, LeftoverPolicy leftovers) {
         GroupStarts.check(call, changes);
         return Report.of(ChangeReport.of(call.admin().apply(changes, leftovers)));
     }

@@ -59,7 +59,8 @@ class ChangedDefaultsTest {
         assertThat(ChangedDefaults.of(STORED))
                 .filteredOn(change -> change.keep().contains(keep))
                 .singleElement()
-                .satisfies(change -> assertThat(change.objects()).containsExactly(objects.split(" ")));
+                .satisfies(
+                        change -> assertThat(change.objects()).containsExactly(objects.split(" ")));
     }
 
     @Test

@@ -104,7 +104,8 @@ class RedriveAudienceTest {
         for (int i = 0; i < 1_000; i++) {
             headed = headed.header("h" + i, "1");
         }
-        DeadLetterOperations.purge(call, LetterOwner.find(call, LocalCall.NAMES, "billing"), _ -> {});
+        DeadLetterOperations.purge(
+                call, LetterOwner.find(call, LocalCall.NAMES, "billing"), _ -> {});
         call.client().publish("orders", Event.record((byte[]) null, full));
         assertThat(send("default/small", false)).isZero();
         call.client().advance(Duration.ofHours(1)); // a kept letter is set aside for a while
@@ -136,7 +137,9 @@ class RedriveAudienceTest {
         desk.next("shop", new Verdict.Ack());
 
         var order = new RedriveOrder("default/prices", 10, List.of(), null, "", false);
-        var _ = DeadLetterOperations.redrive(call, desk.owner("shop"), order, Allowance.unlimited());
+        var _ =
+                DeadLetterOperations.redrive(
+                        call, desk.owner("shop"), order, Allowance.unlimited());
 
         assertThat(desk.next("shop", new Verdict.Ack())).isEqualTo("4");
         assertThat(LocalCall.valuesOf(hadron.outputs("prices"))).containsExactly("4", "5");

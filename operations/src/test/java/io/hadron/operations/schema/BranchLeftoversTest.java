@@ -87,7 +87,8 @@ class BranchLeftoversTest {
                 .asString()
                 .contains(OLD, "a branch of your own")
                 .doesNotContain("--prune");
-        assertThatThrownBy(() -> admin.apply(other, LeftoverPolicy.PRUNE)).hasMessageContaining(OLD);
+        assertThatThrownBy(() -> admin.apply(other, LeftoverPolicy.PRUNE))
+                .hasMessageContaining(OLD);
         assertThat(pipelines()).containsExactly("fulfil");
     }
 

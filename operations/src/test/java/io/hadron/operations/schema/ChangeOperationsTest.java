@@ -25,7 +25,8 @@ class ChangeOperationsTest {
     void listedDocumentsPlanNoChange() {
         String documents =
                 ObjectOperations.documents(ObjectOperations.list(call, "Stream", "default"));
-        var plan = ChangeOperations.plan(call, ChangeSet.of("all", documents), LeftoverPolicy.REFUSE);
+        var plan =
+                ChangeOperations.plan(call, ChangeSet.of("all", documents), LeftoverPolicy.REFUSE);
         assertThat(plan.json().summary().none()).isEqualTo(2);
         assertThat(plan.shortfall()).isNull();
     }
@@ -35,8 +36,8 @@ class ChangeOperationsTest {
         var plan =
                 ChangeOperations.plan(
                         call,
-                        ChangeSet.of(
-                                "g", "kind: Group\nmetadata: {name: g}\nspec: {stream: gone}"), LeftoverPolicy.REFUSE);
+                        ChangeSet.of("g", "kind: Group\nmetadata: {name: g}\nspec: {stream: gone}"),
+                        LeftoverPolicy.REFUSE);
         assertThat(plan.json().problems()).hasSize(1);
         assertThat(plan.failure()).hasMessage("1 problem: apply would refuse this");
     }

@@ -62,7 +62,11 @@ class RoleOperationsTest {
     @Test
     void listedRolesCanBeAppliedAndABranchTakesNoBuiltInRole() {
         String all = ObjectOperations.documents(ObjectOperations.list(CALL, "Role", ""));
-        var applied = ChangeOperations.apply(CALL, ChangeSet.of("all", all).withBranch("main", 1), LeftoverPolicy.REFUSE);
+        var applied =
+                ChangeOperations.apply(
+                        CALL,
+                        ChangeSet.of("all", all).withBranch("main", 1),
+                        LeftoverPolicy.REFUSE);
         assertThat(applied.json().summary().none()).isEqualTo(4);
         var admin = Json.tree(ObjectOperations.describe(CALL, NAMES.parse("role/admin")));
         assertThat(admin.path("branch").asText()).isEmpty();
@@ -80,13 +84,20 @@ class RoleOperationsTest {
     @Test
     void aPlanWarnsOfEndingSessionsAndOfAQuotaBelowTheUse() {
         String changed = DOCUMENTS.replace("login: true", "login: false").replace("2}}", "1}}");
-        assertThat(ChangeOperations.plan(CALL, ChangeSet.of("a", changed), LeftoverPolicy.REFUSE).json().toString())
+        assertThat(
+                        ChangeOperations.plan(
+                                        CALL, ChangeSet.of("a", changed), LeftoverPolicy.REFUSE)
+                                .json()
+                                .toString())
                 .contains("its sessions end", "no partition can be added");
     }
 
     @Test
     void onlyAnUnusedRoleCanBeDeleted() {
-        ChangeOperations.apply(CALL, ChangeSet.of("a", "kind: Role\nmetadata: {name: spare}"), LeftoverPolicy.REFUSE);
+        ChangeOperations.apply(
+                CALL,
+                ChangeSet.of("a", "kind: Role\nmetadata: {name: spare}"),
+                LeftoverPolicy.REFUSE);
         delete("Role/spare");
         assertThatThrownBy(() -> delete("Role/spare"))
                 .hasMessageContaining("there is no Role/spare");

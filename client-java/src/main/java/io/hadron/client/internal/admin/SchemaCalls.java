@@ -50,7 +50,9 @@ final class SchemaCalls {
             throw new IllegalArgumentException(leftovers + " needs a change set with a branch");
         }
         ChangeRequest request =
-                FromWire.request(changes).toBuilder().setKeep(leftovers == LeftoverPolicy.KEEP).build();
+                FromWire.request(changes).toBuilder()
+                        .setKeep(leftovers == LeftoverPolicy.KEEP)
+                        .build();
         return FromWire.result(
                 calls.call(
                         method,

@@ -310,7 +310,9 @@ final class CompensationWarnings {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** A handler that names no work in {@code undoes} may be a reminder, followed by ordinary work. */
+    /**
+     * A handler that names no work in {@code undoes} may be a reminder, followed by ordinary work.
+     */
     private void checkCancellable(Node node) {
         if (node.isHandler() || !node.recovering() || node.spec().undoes() != null) {
             return;

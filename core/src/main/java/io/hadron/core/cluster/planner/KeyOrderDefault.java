@@ -26,7 +26,8 @@ public final class KeyOrderDefault {
      * Returns the spec with its default. A following object has the ordering of its source, and an
      * owned group that of its owner.
      */
-    public static Spec applyTo(ObjectRef ref, Spec spec, Function<QualifiedName, @Nullable StreamSpec> streams) {
+    public static Spec applyTo(
+            ObjectRef ref, Spec spec, Function<QualifiedName, @Nullable StreamSpec> streams) {
         if (spec.follows() || Owned.isOwned(ref.name())) {
             return spec;
         }
@@ -36,7 +37,8 @@ public final class KeyOrderDefault {
             case GroupSpec group
                     when group.ordering() == Ordering.NONE
                             && !group.choices().unordered()
-                            && isCompacted(streams.apply(ref.qualified().sibling(group.stream()))) ->
+                            && isCompacted(
+                                    streams.apply(ref.qualified().sibling(group.stream()))) ->
                     group.with(
                             Ordering.KEY,
                             keyed(group.delivery()),
@@ -45,7 +47,8 @@ public final class KeyOrderDefault {
             case PipelineSpec pipeline
                     when pipeline.ordering() == Ordering.NONE
                             && !pipeline.choices().unordered()
-                            && isCompacted(streams.apply(ref.qualified().sibling(pipeline.input()))) ->
+                            && isCompacted(
+                                    streams.apply(ref.qualified().sibling(pipeline.input()))) ->
                     pipeline.with(
                             Ordering.KEY, pipeline.start(), pipeline.stages(), pipeline.choices());
             case Spec other -> other;

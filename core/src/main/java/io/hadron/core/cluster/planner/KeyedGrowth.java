@@ -22,8 +22,8 @@ import java.util.function.Function;
 
 /**
  * Guards the inputs of pipelines against more partitions, which move keys. A partition knows only
- * its own triggers, so a repeat may start a second instance. Below feature level 13 an open instance
- * would also miss its event.
+ * its own triggers, so a repeat may start a second instance. Below feature level 13 an open
+ * instance would also miss its event.
  *
  * @param forgetting gets the streams that have the {@link #LOSS}
  */
@@ -61,7 +61,8 @@ record KeyedGrowth(
                                 ? spec
                                 : pipeline.spec();
                 if (!forwardsEvents()) {
-                    checkGrowth(growth, pipeline, wanted.findsByKey() || pipeline.spec().findsByKey());
+                    checkGrowth(
+                            growth, pipeline, wanted.findsByKey() || pipeline.spec().findsByKey());
                 } else if (input.spec().mirror() == null && mayMissRepeats(pipeline, wanted)) {
                     forgetting.add(growth.ref());
                     if (!plan.allowDataLoss().contains(growth.ref())) {

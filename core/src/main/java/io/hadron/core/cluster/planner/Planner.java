@@ -72,7 +72,8 @@ public final class Planner {
 
     private Plan result() {
         problems.sort(BY_PLACE);
-        return new Plan(state.schemaVersion(), planned, problems, changes.options().allowDataLoss());
+        return new Plan(
+                state.schemaVersion(), planned, problems, changes.options().allowDataLoss());
     }
 
     private void checkBase() {

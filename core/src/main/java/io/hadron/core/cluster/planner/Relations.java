@@ -110,7 +110,10 @@ final class Relations {
                         stream.place(),
                         Owned.ownerOrSelf(group.ref()) + " needs it",
                         "delete the "
-                                + Owned.ownerOrSelf(group.ref()).kind().text().toLowerCase(Locale.ROOT)
+                                + Owned.ownerOrSelf(group.ref())
+                                        .kind()
+                                        .text()
+                                        .toLowerCase(Locale.ROOT)
                                 + " first, or give the new stream another name");
                 return;
             }

@@ -314,7 +314,9 @@ public final class MetadataState implements MetadataView {
     }
 
     private static <T> List<T> readersOf(
-            ObjectId stream, SortedTree<Tables.StreamReaderKey, T> index, Function<T, ObjectId> input) {
+            ObjectId stream,
+            SortedTree<Tables.StreamReaderKey, T> index,
+            Function<T, ObjectId> input) {
         List<T> found = new ArrayList<>();
         for (T reader : index.valuesFrom(new Tables.StreamReaderKey(stream, 0))) {
             if (!input.apply(reader).equals(stream)) {

@@ -327,7 +327,8 @@ public final class PipelineInstance {
 
     /**
      * Tells whether a stage without {@code onUnknown} parks an unknown outcome, since a
-     * compensation or a caller would take it for a failure, or a cancellation would drop its outputs.
+     * compensation or a caller would take it for a failure, or a cancellation would drop its
+     * outputs.
      */
     boolean parksByDefault(int stage) {
         return hasSafeDefault(stage) && (mayBeUndone() || (cancels(stage) && owesOutputs(stage)));

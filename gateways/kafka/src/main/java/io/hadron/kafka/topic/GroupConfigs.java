@@ -128,7 +128,8 @@ public record GroupConfigs(Map<String, String> stored, Map<String, String> inher
     }
 
     public static boolean isShareGroup(@Nullable GroupInfo group) {
-        return group != null && group.meta().labels().values().containsKey(ShareGroupNames.CREATED_LABEL);
+        return group != null
+                && group.meta().labels().values().containsKey(ShareGroupNames.CREATED_LABEL);
     }
 
     public static Needs needs(Right right, String group) {

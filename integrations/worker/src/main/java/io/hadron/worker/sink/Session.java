@@ -208,7 +208,8 @@ final class Session implements AutoCloseable {
         return cause instanceof RetryAfter
                 || !scope.document().spec().keyOrdered()
                 || batch.held().stream()
-                        .noneMatch(held -> held.lane() == Held.RETRIED && held.message().keyBuffer() != null);
+                        .noneMatch(held ->
+                                held.lane() == Held.RETRIED && held.message().keyBuffer() != null);
     }
 
     private synchronized void show(Held message, Throwable cause) {

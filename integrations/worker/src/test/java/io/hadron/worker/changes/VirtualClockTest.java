@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 class VirtualClockTest {
     @Test
     void aPollingSourceNeedsNoAdvanceAndHoldsUpNone() {
-        var options =
-                new WorkerOptions("default", "w").timing(TestCluster.FAST).memoryUse(() -> 0);
+        var options = new WorkerOptions("default", "w").timing(TestCluster.FAST).memoryUse(() -> 0);
         try (LocalHadron hadron = LocalHadron.start()) {
             hadron.applyYaml(
                     """

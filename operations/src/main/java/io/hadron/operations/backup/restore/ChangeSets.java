@@ -119,7 +119,8 @@ final class ChangeSets {
 
     void apply(Admin admin, Draft.Branch branch) {
         // Each set has only a part of the branch's objects.
-        LeftoverPolicy others = branch.equals(Draft.Branch.NONE) ? LeftoverPolicy.REFUSE : LeftoverPolicy.KEEP;
+        LeftoverPolicy others =
+                branch.equals(Draft.Branch.NONE) ? LeftoverPolicy.REFUSE : LeftoverPolicy.KEEP;
         sets.forEach(set -> admin.apply(set.withBranch(branch.name(), branch.revision()), others));
     }
 }

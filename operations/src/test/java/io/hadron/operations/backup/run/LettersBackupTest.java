@@ -53,8 +53,7 @@ class LettersBackupTest extends TwoSites {
         List<Long> offsets = publishOrders(1_000);
         try (var _ =
                 old.subscription("orders").group("billing").handle(_ -> Outcome.reject("no"))) {
-            await().atMost(WAIT)
-                    .until(() -> !old.admin().group("billing").deadLetter().isEmpty());
+            await().atMost(WAIT).until(() -> !old.admin().group("billing").deadLetter().isEmpty());
             for (int letters = 0; letters < offsets.size(); ) {
                 Manifest point = source.point();
                 letters = source.keys(point).size() - offsets.size();

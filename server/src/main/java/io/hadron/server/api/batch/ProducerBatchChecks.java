@@ -149,7 +149,8 @@ public final class ProducerBatchChecks {
 
     /**
      * A redriven record may exceed the limits for a record if it has its batch alone. It has gained
-     * headers, and one that came compressed returns with another codec, which may pack it less well.
+     * headers, and one that came compressed returns with another codec, which may pack it less
+     * well.
      */
     private boolean mayBeRedriven(ByteBuffer bytes, int limit) {
         return followsKafka()

@@ -105,7 +105,8 @@ public record HoldSurvey(BacklogCollector nodes) {
 
     private static List<RecordHold> summed(Stream<RecordHold> parts) {
         Map<String, RecordHold> sums = new TreeMap<>();
-        parts.forEach(part -> sums.merge(part.getHolder() + " " + part.getStream(), part, HoldSurvey::sum));
+        parts.forEach(part ->
+                sums.merge(part.getHolder() + " " + part.getStream(), part, HoldSurvey::sum));
         return sums.values().stream().sorted(WORST_FIRST).limit(MOST_HOLDS).toList();
     }
 

@@ -73,7 +73,11 @@ final class BalancedBooks {
                                         node.stop() == 0, node.name() + " does not stop cleanly"));
             }
             int partitions = Shop.PARTITIONS + round;
-            amidOrders("the input grows", () -> stage.applyInTime(Shop.expiringInput(partitions), "Stream/" + Shop.INPUT));
+            amidOrders(
+                    "the input grows",
+                    () ->
+                            stage.applyInTime(
+                                    Shop.expiringInput(partitions), "Stream/" + Shop.INPUT));
             amidOrders("the workflow pauses beyond the retention", this::pause);
             amidOrders(
                     "a leader is killed",

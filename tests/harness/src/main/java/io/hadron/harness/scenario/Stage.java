@@ -146,7 +146,8 @@ public final class Stage implements AutoCloseable {
                         TRAFFIC_WITHIN,
                         () -> {
                             try {
-                                client.admin().apply(changes.withAllowDataLoss(List.of(allowDataLoss)));
+                                client.admin()
+                                        .apply(changes.withAllowDataLoss(List.of(allowDataLoss)));
                                 return true;
                             } catch (HadronException e) {
                                 return false;
