@@ -3199,7 +3199,7 @@ export interface StreamSpec {
     time?: string;
     /** The bytes that each partition keeps. At least 1MiB. */
     size?: string;
-    /** With delete, time also deletes records that a group, a pipeline or a sink has not finished, and no finding reports such losses. */
+    /** With delete, time and tombstoneTime also delete records that a group, a pipeline or a sink has not finished, and no finding reports such losses. */
     unfinished?: 'delete' | 'keep';
     /** What stays on the nodes' disks. Older records move to the tier. */
     local?: {
