@@ -26,6 +26,6 @@ class KafkaCompactionSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(295, 280);
+        return List.of(306, 40);
     }
 }

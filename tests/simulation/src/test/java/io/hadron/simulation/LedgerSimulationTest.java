@@ -27,7 +27,7 @@ class LedgerSimulationTest extends SimulatedMode {
 
     @Override
     List<Integer> pinned() {
-        return List.of(317, 28, 35, 59, 255, 103, 8, 275);
+        return List.of(317, 355, 331, 59, 103, 8, 275, 40);
     }
 
     @ParameterizedTest
