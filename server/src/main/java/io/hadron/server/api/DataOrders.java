@@ -142,10 +142,13 @@ final class DataOrders {
 
     /** Workers move the hold of a source every few seconds, which is traffic, and no order. */
     static boolean movesHold(Object request, MetadataView view) {
-        return request instanceof GroupSeekRequest seek
-                && Owned.part(seek.getName()) == Owned.INPUT
-                && Names.namespaceProblem(seek.getNamespace()) == null
-                && Owned.owner(seek.getNamespace(), seek.getName()) instanceof ObjectRef owner
+        if (!(request instanceof GroupSeekRequest seek)
+                || Owned.part(seek.getName()) != Owned.INPUT
+                || Names.namespaceProblem(seek.getNamespace()) != null) {
+            return false;
+        }
+        ObjectRef owner = Owned.owner(seek.getNamespace(), seek.getName());
+        return owner != null
                 && view.object(owner) instanceof SchemaObject.WorkInfo work
                 && work.spec().source() != null;
     }
