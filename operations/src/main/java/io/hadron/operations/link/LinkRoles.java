@@ -229,6 +229,10 @@ public final class LinkRoles {
         boolean certified = isCertified(principal);
         if (certified) {
             roles.forEach(role -> mappings.add(new RoleMapping(principal.claim(), user, role)));
+            // The rules of another listener may shorten a longer subject to this one.
+            if (principal.claim().equals("subject") && !source.principalRules().isEmpty()) {
+                roles.forEach(role -> mappings.add(new RoleMapping("principal", user, role)));
+            }
         }
         if (!certified || principal.scram()) {
             commands.add(

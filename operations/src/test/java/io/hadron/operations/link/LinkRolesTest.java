@@ -168,6 +168,30 @@ class LinkRolesTest {
     }
 
     @Test
+    void whereListenersDifferASubjectHasBothEntriesAndTheOthersNone() {
+        var source =
+                new KafkaAccess(
+                        List.of(
+                                acl("User:*", false, "READ", "a"),
+                                acl("User:CN=x", false, "READ", "b")),
+                        List.of(
+                                new KafkaAccess.Principal("User:*", "", false),
+                                new KafkaAccess.Principal("User:CN=x", "subject", false)),
+                        Map.of("TOPIC", TOPICS),
+                        "",
+                        "RULE:^(CN=[^,]+).*$/$1/,DEFAULT",
+                        false,
+                        List.of());
+
+        RolesResult result =
+                LinkRoles.translate("old", source, "PEM", new PresentAccess(Map.of())).json();
+
+        assertThat(result.documents())
+                .contains("claim: subject", "claim: principal")
+                .doesNotContain("claim: other");
+    }
+
+    @Test
     void aPatternThatReachesTheStreamsOfOthersIsNamed() {
         var present =
                 new PresentAccess(

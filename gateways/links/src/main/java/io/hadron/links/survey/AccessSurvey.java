@@ -2,17 +2,15 @@ package io.hadron.links.survey;
 
 import static io.hadron.links.survey.KafkaSurvey.await;
 
-import io.hadron.core.model.IssuerSpec;
 import io.hadron.links.kafka.KafkaProblem;
 import io.hadron.proto.wire.LinkKafkaAccess;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import javax.security.auth.x500.X500Principal;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclBinding;
@@ -27,15 +25,13 @@ import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuild
 /** Reads the ACLs of a Kafka, and finds out how their principals log in. */
 final class AccessSurvey {
     private static final String USER = "User:";
-    private static final String MAPPING_RULES = "ssl.principal.mapping.rules";
 
     private final KafkaSurvey survey;
     private final LinkKafkaAccess.Builder found;
 
     private final Set<String> scramUsers = new HashSet<>();
 
-    /** True if the brokers name certificates in a way that an Issuer cannot follow. */
-    private boolean foreignNames;
+    private CertificateNaming naming = CertificateNaming.UNKNOWN;
 
     AccessSurvey(KafkaSurvey survey) {
         this.survey = survey;
@@ -103,9 +99,14 @@ final class AccessSurvey {
     }
 
     private void readBroker() {
-        SortedMap<String, String> rules = new TreeMap<>();
+        Map<String, String> configs = new HashMap<>();
+        boolean foreignNames = false;
         for (ConfigEntry entry : survey.brokerConfigs()) {
             String value = Objects.requireNonNullElse(entry.value(), "");
+            // The name of a trust store's setting counts, although its value may be hidden.
+            if (entry.value() != null || entry.isSensitive()) {
+                configs.put(entry.name(), value);
+            }
             // Kafka hides the values of an authorizer's settings, and shows only that they are set.
             if (entry.name().equals("super.users")) {
                 survey.omit(
@@ -126,66 +127,21 @@ final class AccessSurvey {
                         entry.name() + "=" + value,
                         "Hadron cannot tell which certificates this plugin gives a name: add them to an Issuer");
                 foreignNames = true;
-            } else if (entry.name().endsWith(MAPPING_RULES)
-                    && !value.isEmpty()
-                    && !value.equals("DEFAULT")) {
-                rules.put(entry.name(), value);
             }
         }
-        rules.forEach(this::addRules);
-        found.setNamesKnown(!foreignNames);
-    }
-
-    /**
-     * An Issuer has one list of rules. The first is taken, which is a listener's own if any has
-     * one.
-     */
-    private void addRules(String setting, String rules) {
-        if (foreignNames) {
-            return;
-        }
-        try {
-            if (found.getPrincipalRules().isEmpty()) {
-                found.setPrincipalRules(IssuerSpec.checkRules(rules));
-            } else if (!found.getPrincipalRules().equals(rules)) {
-                survey.omit(
-                        "broker",
-                        setting + "=" + rules,
-                        "the Issuer has the rules of another listener: add these to its principalRules");
-            }
-        } catch (IllegalArgumentException e) {
-            survey.omit(
-                    "broker",
-                    setting,
-                    e.getMessage() + ". Add the certificates to an Issuer by hand");
-            foreignNames = true;
-        }
+        naming =
+                foreignNames
+                        ? CertificateNaming.NONE
+                        : CertificateNaming.of(
+                                configs, (name, reason) -> survey.omit("broker", name, reason));
+        found.setPrincipalRules(naming.rules()).setNamesKnown(naming.complete());
     }
 
     private void addPrincipal(String principal) {
         String name = principal.startsWith(USER) ? principal.substring(USER.length()) : "";
         found.addPrincipalsBuilder()
                 .setName(principal)
-                .setClaim(claimOf(name))
+                .setClaim(naming.claimOf(name))
                 .setScram(scramUsers.contains(name));
-    }
-
-    private String claimOf(String name) {
-        if (foreignNames || name.isEmpty() || name.equals("*") || name.equals("ANONYMOUS")) {
-            return "";
-        }
-        if (!found.getPrincipalRules().isEmpty()) {
-            return "principal";
-        }
-        return isSubject(name) ? "subject" : "";
-    }
-
-    /** Kafka compares principals as text, so a subject in another spelling never matched. */
-    private static boolean isSubject(String name) {
-        try {
-            return new X500Principal(name).getName().equals(name);
-        } catch (IllegalArgumentException _) {
-            return false;
-        }
     }
 }
