@@ -25,6 +25,12 @@ final class UnwrappedMessage implements Message {
         return event == null ? stored : new UnwrappedMessage(stored, event);
     }
 
+    /** The data may be a structured event itself. */
+    @Override
+    public Message unwrapped() {
+        return this;
+    }
+
     @Override
     public String stream() {
         return stored.stream();

@@ -348,7 +348,8 @@ public final class ChannelTable {
             batches.forEach(batch -> batch.payload().release());
         } else {
             SchemaObject.GroupInfo group = partition.metadata().group(channel.group());
-            channel.follow(group == null ? null : group.spec());
+            channel.follow(
+                    group == null ? null : group.spec(), partition.metadata().featureLevel());
             channel.push(deliver, batches, hasBacklog(channel.group()));
             channel.sendUnsent(wake);
             if (channel.needsNextPortion()) {

@@ -9,6 +9,7 @@ import io.hadron.core.consumer.model.AttemptRange;
 import io.hadron.core.consumer.model.ConsumerEffect;
 import io.hadron.core.consumer.model.DeliveryToken;
 import io.hadron.core.consumer.model.OffsetRanges;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.ObjectId;
 import io.hadron.proto.wire.DeliveredRange;
@@ -74,6 +75,7 @@ final class DeliveryChannel {
     private boolean delivered;
     private boolean rationed;
     private @Nullable GroupSpec spec;
+    private int level;
     private volatile boolean awaitingSocket;
 
     private record Unsent(
@@ -264,9 +266,10 @@ final class DeliveryChannel {
         return withheld > 0;
     }
 
-    /** Notes the group's present document, for the next deliveries. */
-    void follow(@Nullable GroupSpec current) {
+    /** Notes the group's present document and the feature level, for the next deliveries. */
+    void follow(@Nullable GroupSpec current, int featureLevel) {
         spec = current;
+        level = featureLevel;
     }
 
     void returnWithheld() {
@@ -322,7 +325,7 @@ final class DeliveryChannel {
 
     private void send(ConsumerEffect.Deliver deliver, List<StoredBatch> batches, boolean backlog) {
         DeliveryToken token = deliver.token();
-
+        boolean typed = spec != null && !spec.types().isEmpty();
         Delivery.Builder header =
                 Delivery.newBuilder()
                         .setDelivery(token.number())
@@ -331,7 +334,8 @@ final class DeliveryChannel {
                         .setReuseLast(sent.isKept(batches.getFirst()))
                         .setAgain(deliver.again())
                         .setSuspect(deliver.suspect())
-                        .setTyped(spec != null && !spec.types().isEmpty())
+                        .setTyped(typed)
+                        .setUnwrapsAll(typed && level >= FeatureLevel.SAFE_DEFAULTS)
                         .setBacklog(backlog && !pulls())
                         .setHoldMs(holdMs(backlog));
         for (AttemptRange range : deliver.ranges()) {

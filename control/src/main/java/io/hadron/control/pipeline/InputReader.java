@@ -207,7 +207,10 @@ final class InputReader {
         if (!allowed || (!hasTriggers && !view.findsByKey() && !view.strays().hasFormerTypes())) {
             return record;
         }
-        RecordView event = UnwrappedRecord.of(record);
+        boolean despiteTypeHeader =
+                writer.view.hasSafeDefaults()
+                        || writer.metadata().featureLevel() >= FeatureLevel.SAFE_DEFAULTS;
+        RecordView event = UnwrappedRecord.of(record, despiteTypeHeader);
         return hasTriggers || StrayRecords.soughtType(event, view) != null ? event : record;
     }
 }

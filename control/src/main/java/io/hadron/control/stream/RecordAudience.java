@@ -23,10 +23,13 @@ import org.jspecify.annotations.Nullable;
  * @param streams the stream's full name, and that of its source; none = a redriven record is for
  *     all, as below feature level 19
  * @param types empty = all
+ * @param level the feature level of the cluster
  */
-public record RecordAudience(String reader, List<String> streams, List<TypePattern> types) {
+public record RecordAudience(
+        String reader, List<String> streams, List<TypePattern> types, int level) {
     /** Takes every record. */
-    public static final RecordAudience ANY = new RecordAudience("", List.of(), List.of());
+    public static final RecordAudience ANY =
+            new RecordAudience("", List.of(), List.of(), FeatureLevel.FIRST);
 
     /** Returns the audience that takes only the records without an addressee. */
     public static RecordAudience ofReaders(ReadablePartition partition) {
@@ -51,11 +54,12 @@ public record RecordAudience(String reader, List<String> streams, List<TypePatte
 
     private static RecordAudience of(
             ReadablePartition partition, String reader, List<String> types) {
-        boolean addresses = partition.metadata().featureLevel() >= FeatureLevel.HANDLERS;
+        int level = partition.metadata().featureLevel();
         return new RecordAudience(
                 reader,
-                addresses ? names(partition) : List.of(),
-                types.stream().map(TypePattern::parse).toList());
+                level >= FeatureLevel.HANDLERS ? names(partition) : List.of(),
+                types.stream().map(TypePattern::parse).toList(),
+                level);
     }
 
     private static List<String> names(ReadablePartition partition) {
@@ -87,7 +91,9 @@ public record RecordAudience(String reader, List<String> streams, List<TypePatte
         if (types.isEmpty()) {
             return true;
         }
-        ByteBuffer header = UnwrappedRecord.of(record).header(ReservedHeaders.TYPE);
+        ByteBuffer header =
+                UnwrappedRecord.of(record, level >= FeatureLevel.SAFE_DEFAULTS)
+                        .header(ReservedHeaders.TYPE);
         if (header == null) {
             return false;
         }

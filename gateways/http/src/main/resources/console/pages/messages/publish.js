@@ -38,7 +38,7 @@ export function PublishDialog({ stream, outTable, compacted, original, onClose }
 
 /** @param {import('./message.js').Message} message */
 function isStructured(message) {
-  return !lastHeader(message, 'ce_type') && /^application\/cloudevents/i.test(lastHeader(message, 'content-type'));
+  return /^application\/cloudevents/i.test(lastHeader(message, 'content-type'));
 }
 
 /** @param {ReceiptRow[]} receipts */

@@ -15,6 +15,7 @@ import io.hadron.client.admin.ObjectInfo;
 import io.hadron.core.model.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -124,6 +125,41 @@ class RaisedLevelTest {
                     return !hadron.deadLetters("billing").isEmpty();
                 });
         assertThat(hadron.deadLetters("billing")).map(Message::valueText).containsExactly("after");
+    }
+
+    @Test
+    void aStructuredEventWithATypeHeaderIsUnwrappedAfterwards() {
+        hadron.applyYaml(
+                """
+                {kind: Group, metadata: {name: typed}, spec: {stream: orders, types: [sent]}}
+                ---
+                {kind: Pipeline, metadata: {name: q}, spec: {input: orders, triggers: [sent], stages: [{name: a}]}}
+                """);
+        List<String> seen = new CopyOnWriteArrayList<>();
+        hadron.subscription("orders")
+                .group("typed")
+                .handle(delivery -> {
+                    seen.add(delivery.valueText());
+                    return Outcome.ack();
+                });
+        hadron.stage("q", "a")
+                .handle(task -> {
+                    seen.add(task.root().valueText());
+                    return StageOutcome.done();
+                });
+        String envelope = "{\"type\":\"sent\",\"data\":3}";
+        Event event =
+                Event.record("k", envelope)
+                        .header("ce_type", "sent")
+                        .header("content-type", "application/cloudevents+json");
+        hadron.publish("orders", event);
+        await().atMost(SOON).until(() -> seen.size() == 2);
+
+        upgrade();
+        hadron.publish("orders", event);
+
+        await().atMost(SOON).until(() -> seen.size() == 4);
+        assertThat(seen).containsExactly(envelope, envelope, "3", "3");
     }
 
     @Test

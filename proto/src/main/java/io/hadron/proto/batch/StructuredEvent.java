@@ -49,14 +49,13 @@ public final class StructuredEvent {
     }
 
     /**
-     * Returns the event of a record, or null if the record is no such event or is malformed. A
-     * record with the header {@code ce_type} has its attributes already, and stays as it is.
+     * Returns the event of a record, or null if the record is no such event or is malformed. Only
+     * {@code content-type} selects the mode: a sender may repeat the attributes as headers, and
+     * those of the value replace them.
      */
     public static @Nullable StructuredEvent of(
             @Nullable ByteBuffer value, List<RecordHeader> headers) {
-        if (value == null
-                || !isAnnouncedBy(first(headers, CONTENT_TYPE))
-                || first(headers, ReservedHeaders.TYPE) != null) {
+        if (value == null || !isAnnouncedBy(first(headers, CONTENT_TYPE))) {
             return null;
         }
         try {

@@ -36,6 +36,18 @@ public final class UnwrappedRecord extends RecordView {
     }
 
     /**
+     * As {@link #of(RecordView)}, for readers that must agree with older nodes.
+     *
+     * @param despiteTypeHeader false keeps a record with the header {@code ce_type} as it is, as
+     *     below feature level 20
+     */
+    public static RecordView of(RecordView record, boolean despiteTypeHeader) {
+        return despiteTypeHeader || record.header(ReservedHeaders.TYPE) == null
+                ? of(record)
+                : record;
+    }
+
+    /**
      * Returns {@link BatchBuilder#singleRecordBound}. Unlike {@link #headers}, it never decodes the
      * data.
      */

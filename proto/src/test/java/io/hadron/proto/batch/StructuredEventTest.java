@@ -139,16 +139,30 @@ class StructuredEventTest {
     }
 
     @Test
-    void onlyTheHeaderAnnouncesTheModeAndATypeHeaderKeepsTheRecord() {
+    void onlyTheContentTypeAnnouncesTheMode() {
         for (List<RecordHeader> headers :
                 List.of(
                         List.<RecordHeader>of(),
                         List.of(header("content-type", "application/cloudevents+jsonl")),
                         List.of(header("content-type", "application/cloudevents-batch+json")),
-                        List.of(MODE, header("ce_type", "own")))) {
+                        List.of(header("ce_type", "own")))) {
             RecordView record = stored(json("{'type':'t'}"), headers);
             assertThat(UnwrappedRecord.of(record)).isSameAs(record);
         }
+    }
+
+    @Test
+    void repeatedAttributesYieldToThoseOfTheValue() {
+        RecordView record =
+                stored(json("{'type':'t','data':1}"), List.of(header("ce_type", "own"), MODE));
+
+        RecordView event = UnwrappedRecord.of(record);
+
+        assertThat(event.copyValue()).isEqualTo(json("1"));
+        assertThat(event.headers())
+                .extracting(header -> header.key() + "=" + new String(header.value(), UTF_8))
+                .containsExactly("ce_type=t", "content-type=application/json");
+        assertThat(UnwrappedRecord.of(record, false)).isSameAs(record);
     }
 
     @Test

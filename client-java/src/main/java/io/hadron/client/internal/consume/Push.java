@@ -164,7 +164,7 @@ final class Push {
 
     /** Returns a record in the form that the application gets. */
     RecordView shown(RecordView record) {
-        return header.getTyped() ? UnwrappedRecord.of(record) : record;
+        return header.getTyped() ? UnwrappedRecord.of(record, header.getUnwrapsAll()) : record;
     }
 
     private GroupDelivery take(DeliveredRange range, BatchCodec codec) {

@@ -119,6 +119,30 @@ class StructuredEventsTest {
         }
     }
 
+    @Test
+    void attributesThatAreRepeatedAsHeadersChangeNothing() {
+        Shop shop = Shop.open("", "types: [made]");
+        shop.node()
+                .apply(
+                        shop.namespace(),
+                        "{kind: Pipeline, metadata: {name: fulfil}, spec: {input: orders, triggers: [made], stages: [{name: charge}]}}");
+        shop.publish(
+                event("made", "1")
+                        .header("ce_specversion", "1.0")
+                        .header("ce_source", "/shop")
+                        .header("ce_type", "made")
+                        .header("ce_id", "1"));
+
+        for (JsonNode record :
+                List.of(
+                        shop.one(shop.stage()).get("root"),
+                        shop.one(shop.group()),
+                        read(shop, "&type=made").get(0))) {
+            assertThat(record.get("value").asText()).isEqualTo(DATA);
+            assertThat(record.at("/headers/content-type").asText()).isEqualTo("application/json");
+        }
+    }
+
     private static JsonNode read(Shop shop, String query) {
         return shop.http()
                 .get("/streams/" + shop.name("orders") + "/records?from=first" + query)
