@@ -1,4 +1,4 @@
-# List the admin port of every node. A node on another machine needs admin.host: 0.0.0.0.
+# List the admin port of every node. A node on another machine needs admin.host: 0.0.0.0, and a security.mode.
 global:
   scrape_interval: 15s
 

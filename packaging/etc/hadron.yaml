@@ -7,8 +7,8 @@ node:
   # Set this to false after the first start: a missing mount is then an error, not a new node.
   create: true
 
-# Without this line, everybody who reaches a port may do everything. With it, the first start writes a token to
-# /var/lib/hadron/admin-token. To secure a running cluster, see docs/guide/security.md.
+# Without this line, every program on this machine may do everything, and the node starts only on loopback. With it, the
+# first start writes a token to /var/lib/hadron/admin-token. To secure a running cluster, see docs/guide/security.md.
 #security: {mode: required}
 
 # Clients.

@@ -72,6 +72,10 @@ public final class ConfigLoader {
         values.putAll(readVariables(known, environment, problems::add));
         Given.Settings settings = new Given.Settings(values, new Given.Origin(label, 0));
         Object config = new ConfigBinder(environment, problems::add).bind(known.root(), settings);
+        if (config instanceof ServerConfig server && problems.isEmpty()) {
+            SecurityChoices.problems(server, values)
+                    .forEach(message -> problems.add(settings.origin().problem(message)));
+        }
         if (config == null || !problems.isEmpty()) {
             throw new ConfigException(inOrder(problems, label));
         }

@@ -79,7 +79,7 @@ public record HostPort(String host, int port) {
         return bare.equals("localhost")
                 || bare.equals("::1")
                 || bare.equals("0:0:0:0:0:0:0:1")
-                || bare.startsWith("127.");
+                || bare.matches("127(\\.[0-9]{1,3}){1,3}");
     }
 
     /** Whether the host means all interfaces of a machine: other machines cannot connect to it. */

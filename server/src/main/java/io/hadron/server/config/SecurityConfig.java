@@ -8,7 +8,8 @@ public record SecurityConfig(
         @Setting(
                         value = "open",
                         doc =
-                                "In open, everybody who reaches a port may do everything. In mixed, nodes"
+                                "Must be written if a port is not on loopback. In open, a caller without a token"
+                                        + " may do everything. In mixed, nodes"
                                         + " use TLS among themselves, and calls without a token or a right are"
                                         + " allowed and audited. In required, such calls are refused. Change a"
                                         + " running cluster node by node, one step at a time.")
@@ -16,7 +17,7 @@ public record SecurityConfig(
         @Setting(
                         value = "15m",
                         doc =
-                                "A node that cannot confirm its tokens and roles with the cluster controller"
+                                "In required, a node that cannot confirm its tokens and roles with the cluster controller"
                                         + " for this long stops serving clients. 0s turns the limit off.")
                 Duration maxStale) {
 

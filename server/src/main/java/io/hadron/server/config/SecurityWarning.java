@@ -3,9 +3,7 @@ package io.hadron.server.config;
 import io.hadron.core.model.SecurityMode;
 import io.hadron.proto.WarningCause;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A setting that leaves a node unprotected. The node logs it at each start, and doctor shows it.
@@ -20,7 +18,7 @@ public record SecurityWarning(WarningCause cause, String issuer, String text, St
     public static List<SecurityWarning> of(ServerConfig config) {
         List<SecurityWarning> warnings = new ArrayList<>();
         SecurityMode mode = config.security().mode();
-        List<String> exposed = exposed(config);
+        List<String> exposed = config.portsOffLoopback();
         if (mode != SecurityMode.REQUIRED && !exposed.isEmpty()) {
             warnings.add(
                     new SecurityWarning(
@@ -45,19 +43,5 @@ public record SecurityWarning(WarningCause cause, String issuer, String text, St
                             "remove it when all nodes have the new cluster.secret"));
         }
         return warnings;
-    }
-
-    private static List<String> exposed(ServerConfig config) {
-        Map<String, String> hosts = new LinkedHashMap<>();
-        hosts.put("listen.port", config.listen().host());
-        config.listeners()
-                .forEach(one ->
-                        hosts.put(one.setting("port"), one.boundAddress(config.listen()).host()));
-        hosts.put("controller.port", config.controller().host());
-        if (config.admin().enabled()) {
-            hosts.put("admin.port", config.admin().host());
-        }
-        hosts.values().removeIf(HostPort::isLocal);
-        return List.copyOf(hosts.keySet());
     }
 }

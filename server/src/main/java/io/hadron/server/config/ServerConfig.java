@@ -87,6 +87,11 @@ public record ServerConfig(
             strong("cluster.otherSecret", cluster.otherSecret());
         }
         if (!cluster.secret().isEmpty()) {
+            Checks.that(
+                    security.mode() != SecurityMode.OPEN || !listen.tls().demandsCertificate(),
+                    "listen.tls.clients is required, but the nodes of an open cluster connect to each"
+                            + " other without TLS. Set security.mode to required, or first to mixed in a"
+                            + " running cluster");
             findable("controller", controller.addressForPeers(controller.port()));
             findable("peer", peer.addressForPeers(peer.port()));
         }
@@ -133,6 +138,28 @@ public record ServerConfig(
                         .anyMatch(one -> one.name().equals(listener) && one.tls().isSet());
     }
 
+    /** Returns true if a port for clients, with this TLS in effect, refuses plain connections. */
+    public boolean refusesPlain(TlsConfig port) {
+        return switch (security.mode()) {
+            case OPEN -> port.demandsCertificate() || listen.tls().demandsCertificate();
+            case MIXED -> false;
+            case REQUIRED -> port.isSet();
+        };
+    }
+
+    /** Names the ports that other machines can reach, except the one that the secret guards. */
+    List<String> portsOffLoopback() {
+        Map<String, String> hosts = new LinkedHashMap<>();
+        hosts.put("listen.port", listen.host());
+        listeners.forEach(one -> hosts.put(one.setting("port"), one.boundAddress(listen).host()));
+        hosts.put("controller.port", controller.host());
+        if (admin.enabled()) {
+            hosts.put("admin.port", admin.host());
+        }
+        hosts.values().removeIf(HostPort::isLocal);
+        return List.copyOf(hosts.keySet());
+    }
+
     /** The configuration with defaults only. */
     public static ServerConfig defaults() {
         return ConfigLoader.parse("defaults", "");
@@ -142,8 +169,8 @@ public record ServerConfig(
     public boolean servesApi() {
         boolean guarded =
                 security.mode() == SecurityMode.REQUIRED
-                        && (listen.tls().clients() != TlsConfig.Clients.REQUIRED
-                                || admin.tlsOr(listen).clients() == TlsConfig.Clients.REQUIRED);
+                        && (!listen.tls().demandsCertificate()
+                                || admin.tlsOr(listen).demandsCertificate());
         return admin.enabled()
                 && switch (admin.api()) {
                     case ON -> true;

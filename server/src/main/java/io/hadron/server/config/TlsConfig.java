@@ -18,7 +18,7 @@ public record TlsConfig(
         @Setting(
                         value = "none",
                         doc =
-                                "Demand for client certificates. They admit a TLS connection; only an Issuer gives them roles.")
+                                "Demand for client certificates. They admit a connection; only an Issuer gives them roles. With required, only the mode mixed accepts plain connections.")
                 Clients clients) {
     /** A port without a certificate. */
     public static final TlsConfig NONE =
@@ -33,6 +33,10 @@ public record TlsConfig(
 
     public boolean isSet() {
         return isGiven(certificate);
+    }
+
+    boolean demandsCertificate() {
+        return clients == Clients.REQUIRED;
     }
 
     /** Called by the enclosing section, which knows the names for the messages. */
@@ -54,6 +58,12 @@ public record TlsConfig(
                         + ".clients needs "
                         + section
                         + ".authorities: the file of the CA that signs client certificates");
+        Checks.that(
+                clients != Clients.NONE || !isGiven(authorities),
+                section
+                        + ".authorities has no effect. Remove it, or set "
+                        + section
+                        + ".clients to required");
     }
 
     private static boolean isGiven(Path path) {

@@ -71,6 +71,14 @@ public final class NodePorts {
     }
 
     /**
+     * The mode of the controller's port, and of the node's connections to its own broker port. An
+     * open node that demands client certificates is alone, and accepts no plain connection.
+     */
+    public SecurityMode innerMode() {
+        return config.refusesPlain(config.listen().tls()) ? SecurityMode.REQUIRED : mode();
+    }
+
+    /**
      * The TLS of the broker and admin ports. The first call reads the certificates; the node closes
      * the result.
      */
@@ -182,7 +190,7 @@ public final class NodePorts {
                 own.host(),
                 own.port(),
                 advertised,
-                new ControllerTls(mode(), this::controllerKeys));
+                new ControllerTls(innerMode(), this::controllerKeys));
     }
 
     private ControllerTls.Keys controllerKeys() {

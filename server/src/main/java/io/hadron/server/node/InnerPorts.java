@@ -89,7 +89,7 @@ record InnerPorts(
 
     @Override
     public BrokerPorts.@Nullable Keys keys() {
-        if (!ports.mode().dialsTls()) {
+        if (!ports.innerMode().dialsTls()) {
             return null;
         }
         NodeTls tls = ports.nodeKey().await();

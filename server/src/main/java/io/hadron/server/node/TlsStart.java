@@ -1,11 +1,9 @@
 package io.hadron.server.node;
 
-import io.hadron.core.model.SecurityMode;
 import io.hadron.proto.tls.Certificates;
 import io.hadron.proto.tls.TlsFileException;
 import io.hadron.server.config.ListenerConfig;
 import io.hadron.server.config.ServerConfig;
-import io.hadron.server.config.TlsConfig;
 import io.hadron.server.metrics.BrokerMetrics;
 import io.hadron.server.network.NodePorts;
 import io.hadron.server.tls.ListenerTls;
@@ -17,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the certificates before the node touches its data, and reports settings that work against
- * each other.
+ * Reads the certificates before the node touches its data, and reports names that they
+ * lack.
  */
 final class TlsStart {
     private static final Logger LOG = LoggerFactory.getLogger(TlsStart.class);
@@ -63,19 +61,6 @@ final class TlsStart {
                             + listener.setting("tls")
                             + ".");
         }
-        if (listener.tls().isSet()) {
-            String section = listener.setting("tls");
-            warnings.addAll(aboutClients(config, section, listener.tls()));
-            if (config.listen().tls().clients() == TlsConfig.Clients.REQUIRED
-                    && listener.tls().clients() != TlsConfig.Clients.REQUIRED) {
-                warnings.add(
-                        "listen.tls.clients is required, but the listener "
-                                + listener.name()
-                                + " admits clients without a certificate. To refuse them, set "
-                                + section
-                                + ".clients to required.");
-            }
-        }
         return warnings;
     }
 
@@ -89,25 +74,6 @@ final class TlsStart {
                             + ", but clients are sent to "
                             + host
                             + ". Set listen.advertisedHost to a name in the certificate.");
-        }
-        warnings.addAll(aboutClients(config, "listen.tls", config.listen().tls()));
-        return warnings;
-    }
-
-    private static List<String> aboutClients(ServerConfig config, String section, TlsConfig tls) {
-        List<String> warnings = new ArrayList<>();
-        if (tls.clients() == TlsConfig.Clients.REQUIRED
-                && config.security().mode() != SecurityMode.REQUIRED) {
-            warnings.add(
-                    section
-                            + ".clients is required, but plain connections need no certificate. Set security.mode to required to refuse them.");
-        }
-        if (tls.clients() == TlsConfig.Clients.NONE && !tls.authorities().toString().isEmpty()) {
-            warnings.add(
-                    section
-                            + ".authorities has no effect. To demand client certificates, set "
-                            + section
-                            + ".clients to required.");
         }
         return warnings;
     }

@@ -45,7 +45,7 @@ public record ListenerTls(
                 admin = ServedCertificate.open("admin.tls", config.admin().tls());
                 all.add(admin);
             }
-            PortTls main = new PortTls(config, broker, brokerNames);
+            PortTls main = new PortTls(config, broker, brokerNames, config.refusesPlain(config.listen().tls()));
             Map<String, PortTls> further = new HashMap<>();
             for (ListenerConfig listener : config.listeners()) {
                 ServedCertificate own = broker;
@@ -53,11 +53,12 @@ public record ListenerTls(
                     own = ServedCertificate.open(listener.setting("tls"), listener.tls());
                     all.add(own);
                 }
-                further.put(listener.name(), new PortTls(main, own));
+                boolean refusesPlain = config.refusesPlain(listener.tlsOr(config.listen()));
+                further.put(listener.name(), new PortTls(main, own, refusesPlain));
             }
             return new ListenerTls(
                     main,
-                    new PortTls(config, admin, Map.of()),
+                    new PortTls(config, admin, Map.of(), config.refusesPlain(config.admin().tlsOr(config.listen()))),
                     Map.copyOf(further),
                     List.copyOf(all));
         } catch (TlsFileException e) {

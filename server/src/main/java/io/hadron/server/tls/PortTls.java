@@ -1,6 +1,5 @@
 package io.hadron.server.tls;
 
-import io.hadron.core.model.SecurityMode;
 import io.hadron.proto.tls.Certificates;
 import io.hadron.proto.tls.TlsVersions;
 import io.hadron.server.config.ServerConfig;
@@ -37,7 +36,7 @@ public final class PortTls {
     private final @Nullable ServedCertificate certificate;
     private final Map<String, Supplier<CompletableFuture<Offer>>> byServerName;
     private final Duration timeout;
-    private final boolean required;
+    private final boolean refusesPlain;
     private final OpenHandshakes<Channel> open;
     private final AtomicLong failures;
     private final NamingOffer naming = new NamingOffer();
@@ -55,11 +54,12 @@ public final class PortTls {
     public PortTls(
             ServerConfig config,
             @Nullable ServedCertificate certificate,
-            Map<String, Supplier<CompletableFuture<Offer>>> byServerName) {
+            Map<String, Supplier<CompletableFuture<Offer>>> byServerName,
+            boolean refusesPlain) {
         this.certificate = certificate;
         this.byServerName = Map.copyOf(byServerName);
         this.timeout = config.network().handshakeTimeout();
-        this.required = config.security().mode() == SecurityMode.REQUIRED;
+        this.refusesPlain = refusesPlain;
         this.open = new OpenHandshakes<>(() -> OpenHandshakes.LIMIT);
         this.failures = new AtomicLong();
     }
@@ -68,11 +68,11 @@ public final class PortTls {
      * Describes a further listener. Its handshakes count against the limit of the main port, and it
      * does not accept the node key.
      */
-    PortTls(PortTls main, @Nullable ServedCertificate certificate) {
+    PortTls(PortTls main, @Nullable ServedCertificate certificate, boolean refusesPlain) {
         this.certificate = certificate;
         this.byServerName = Map.of();
         this.timeout = main.timeout;
-        this.required = main.required;
+        this.refusesPlain = refusesPlain;
         this.open = main.open;
         this.failures = main.failures;
     }
@@ -128,9 +128,8 @@ public final class PortTls {
         tls.closeOutbound().addListener(sent -> channel.shutdownOutput());
     }
 
-    /** True in the mode {@code required}, if the port has a certificate. */
     public boolean refusesPlain() {
-        return required && certificate != null;
+        return refusesPlain;
     }
 
     public int openHandshakes() {

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class AdminConfigTest {
     private static final String REQUIRED = "\nsecurity: {mode: required}";
+    private static final String OPEN = "\nsecurity: {mode: open}";
     private static final String CERTIFICATES =
             "\nlisten: {tls: {certificate: c, key: k, authorities: a, clients: required}}";
 
@@ -18,11 +19,11 @@ class AdminConfigTest {
     void aPortForMonitoringGetsTheApiOnlyWithTheGuardsOfTheBrokerPort() {
         assertThat(config("admin: {host: 127.0.0.1}").servesApi()).isTrue();
         assertThat(config("admin: {api: off}").servesApi()).isFalse();
-        assertThat(config("admin: {host: 0.0.0.0}").servesApi()).isFalse();
+        assertThat(config("admin: {host: 0.0.0.0}" + OPEN).servesApi()).isFalse();
         assertThat(config("admin: {host: 0.0.0.0}\nsecurity: {mode: mixed}").servesApi()).isFalse();
-        assertThat(config("admin: {host: 0.0.0.0, api: on}").servesApi()).isTrue();
+        assertThat(config("admin: {host: 0.0.0.0, api: on}" + OPEN).servesApi()).isTrue();
         assertThat(config("admin: {host: 0.0.0.0}" + REQUIRED + CERTIFICATES).servesApi()).isTrue();
-        String ownTls = "admin: {host: 0.0.0.0, tls: {certificate: c, key: k}}";
+        String ownTls = "admin: {host: 0.0.0.0, tls: {certificate: c, key: k, clients: none}}";
         assertThat(config(ownTls + REQUIRED).servesApi()).isTrue();
         assertThat(config(ownTls + REQUIRED + CERTIFICATES).servesApi()).isFalse();
     }

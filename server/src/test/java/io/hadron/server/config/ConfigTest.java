@@ -53,6 +53,7 @@ class ConfigTest {
                         listen:
                           port: 17400
                           host: 0.0.0.0
+                        security: {mode: open}
                         storage: {sync: interval, syncInterval: 1s}
                         shards:
                         """);

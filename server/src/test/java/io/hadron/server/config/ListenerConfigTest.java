@@ -54,6 +54,8 @@ class ListenerConfigTest {
                         Map.of(
                                 "HADRON_LISTEN_ADVERTISED_HOST",
                                 "main",
+                                "HADRON_SECURITY_MODE",
+                                "open",
                                 "HADRON_LISTENERS",
                                 "[{name: a, port: 1}, {name: b, host: 10.0.0.1, port: 7400}, {name: c, port: 2, advertisedHost: '::2', advertisedPort: 3}]"));
 

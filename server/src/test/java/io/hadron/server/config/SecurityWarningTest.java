@@ -17,7 +17,7 @@ class SecurityWarningTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "listen: {host: 0.0.0.0} | open: other machines can use listen.port",
+                "{listen: {host: 0.0.0.0}, security: {mode: open}} | open: other machines can use listen.port",
                 "{controller: {host: 0.0.0.0}, security: {mode: mixed}} | controller.port",
                 "{listen: {host: 0.0.0.0}, security: {mode: required}} | listen.tls is not set",
                 "cluster: {secret: the first, otherSecret: the second} | cluster.otherSecret"

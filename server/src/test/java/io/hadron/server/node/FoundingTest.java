@@ -41,6 +41,7 @@ class FoundingTest {
         String config =
                 """
                 node: {id: n, data: /data/n}
+                security: {mode: open}
                 listen: %s
                 cluster: {%s}
                 """

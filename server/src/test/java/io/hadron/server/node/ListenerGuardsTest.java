@@ -164,22 +164,18 @@ class ListenerGuardsTest {
     }
 
     @Test
-    void warnsOfAWrongNameAndOfAWeakerListener() {
+    void warnsOfAWrongName() {
         ServerConfig config =
                 ConfigLoader.parse(
                         "test",
                         """
                         security: {mode: required}
                         listen: {tls: {certificate: c, key: k, authorities: a, clients: required}}
-                        listeners: [{name: a, advertisedHost: far}, {name: b, tls: {certificate: c, key: k}}]
+                        listeners: [{name: a, advertisedHost: far}]
                         """);
         assertThat(TlsStart.warnings(config, config.listeners().getFirst(), List.of("near")))
                 .singleElement()
                 .asString()
                 .contains("sent to far");
-        assertThat(TlsStart.warnings(config, config.listeners().getLast(), List.of("127.0.0.1")))
-                .singleElement()
-                .asString()
-                .contains("listeners.b.tls.clients");
     }
 }

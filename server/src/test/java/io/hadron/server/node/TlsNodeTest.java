@@ -163,25 +163,14 @@ class TlsNodeTest {
     }
 
     @Test
-    void warnsOfSettingsThatWorkAgainstEachOther() {
+    void warnsOfANameThatTheCertificateLacks() {
         ServerConfig config =
                 ConfigLoader.parse(
-                        "test",
-                        "listen: {advertisedHost: a.b.test, tls: {certificate: c, key: k, authorities: a, clients: required}}");
-        assertThat(TlsStart.warnings(config, List.of("*.b.test")))
-                .singleElement()
-                .asString()
-                .contains("security.mode");
+                        "test", "listen: {advertisedHost: a.b.test, tls: {certificate: c, key: k}}");
+        assertThat(TlsStart.warnings(config, List.of("*.b.test"))).isEmpty();
         assertThat(TlsStart.warnings(config, List.of("*.test")))
-                .first()
+                .singleElement()
                 .asString()
                 .contains("listen.advertisedHost");
-        assertThat(
-                        TlsStart.warnings(
-                                config("never", "{certificate: c, key: k, authorities: a}"),
-                                List.of("127.0.0.1")))
-                .singleElement()
-                .asString()
-                .contains("listen.tls.clients");
     }
 }

@@ -39,7 +39,7 @@ final class LabelPort implements AutoCloseable {
     private final EventLoopGroup loop = Transport.best().loops(1, "label-port");
 
     LabelPort(ServedCertificate certificate) {
-        this(new PortTls(ConfigLoader.parse("test", PATIENT), certificate, Map.of()));
+        this(new PortTls(ConfigLoader.parse("test", PATIENT), certificate, Map.of(), false));
     }
 
     LabelPort(PortTls tls) {

@@ -121,7 +121,8 @@ class PortTlsTest {
                                         ConfigLoader.parse(
                                                 "test", "network: {handshakeTimeout: 50ms}"),
                                         null,
-                                        Map.of()));
+                                        Map.of(),
+                                        false));
                 Socket stalled = TestTls.plain(port.port)) {
             stalled.getOutputStream().write(TlsVersions.HANDSHAKE_RECORD);
             assertThat(stalled.getInputStream().read()).isEqualTo(-1);

@@ -44,7 +44,7 @@ public final class TestTls {
                 .formatted(
                         folder.nodeCertificate(host),
                         folder.nodeKey(host),
-                        folder.authority(),
+                        clients == Clients.NONE ? "" : folder.authority(),
                         clients);
     }
 

@@ -139,6 +139,7 @@ class ContainerClusterTest {
                 "listen.tls.key=" + files.nodeKey("broker.example"),
                 "listen.tls.authorities=" + files.authority(),
                 "listen.tls.clients=required",
+                "admin.tls.clients=none",
                 "admin.tls.certificate=" + files.nodeCertificate("127.0.0.1"),
                 "admin.tls.key=" + files.nodeKey("127.0.0.1"));
     }

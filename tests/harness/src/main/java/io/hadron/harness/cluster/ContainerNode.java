@@ -58,6 +58,7 @@ final class ContainerNode implements Node {
         // As with processes: the optimizing compilers of several nodes would starve the load.
         set("HADRON_JVM_OPTS", "-XX:TieredStopAtLevel=1");
         set("HADRON_NODE_DATA", DATA + "/node");
+        set("HADRON_SECURITY_MODE", "open");
         set("HADRON_LISTEN_HOST", "0.0.0.0");
         set("HADRON_LISTEN_PORT", Integer.toString(CLIENT_PORT));
         set("HADRON_LISTEN_ADVERTISED_HOST", "127.0.0.1");

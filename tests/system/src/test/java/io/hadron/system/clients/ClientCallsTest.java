@@ -268,10 +268,10 @@ class ClientCallsTest {
         var files = TestTls.create(folder.resolve("certs"));
         var secure =
                 new InProcessNode(
-                        "admin.tls.certificate=" + files.nodeCertificate("localhost"),
-                        "admin.tls.key=" + files.nodeKey("localhost"),
-                        "admin.tls.authorities=" + files.authority(),
-                        "admin.tls.clients=required");
+                        "listen.tls.certificate=" + files.nodeCertificate("localhost"),
+                        "listen.tls.key=" + files.nodeKey("localhost"),
+                        "listen.tls.authorities=" + files.authority(),
+                        "listen.tls.clients=required");
         return both(
                         scene -> {
                             scene.variables.clear();
