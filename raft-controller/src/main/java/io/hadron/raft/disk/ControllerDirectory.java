@@ -18,12 +18,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 
@@ -97,6 +99,20 @@ public final class ControllerDirectory {
     public void mend(TermIndex applied) throws IOException {
         TornEntry.cutOff(current(), applied.getIndex());
         new MetaFiles(current()).mend(Peers.id(identity.node()));
+        // Ratis takes all entries for synced, also those that a killed process has only written.
+        List<Path> segments = new LogFiles(current()).segments();
+        if (!segments.isEmpty()) {
+            sync(segments.getLast());
+        }
+    }
+
+    /**
+     * Stores the term and the vote, so that both survive a power cut.
+     *
+     * @param votedFor has an empty name if the node has not voted in this term
+     */
+    public void storeVote(long term, RaftPeerId votedFor) throws IOException {
+        new MetaFiles(current()).storeVote(term, votedFor);
     }
 
     /** Starts Ratis, which must not see backups of its files. */
@@ -270,8 +286,8 @@ public final class ControllerDirectory {
         sync(dir);
     }
 
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+    private static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

@@ -80,9 +80,13 @@ final class MetaFiles {
                     votes,
                     term(),
                     logged);
-            DurableFile.replace(
-                    votes, ("term=" + logged + "\nvotedFor=" + self + "\n").getBytes(ISO_8859_1));
+            storeVote(logged, self);
         }
+    }
+
+    void storeVote(long term, RaftPeerId votedFor) throws IOException {
+        DurableFile.replace(
+                votes, ("term=" + term + "\nvotedFor=" + votedFor + "\n").getBytes(ISO_8859_1));
     }
 
     private long lastTerm() throws IOException {

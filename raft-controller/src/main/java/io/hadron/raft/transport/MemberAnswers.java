@@ -3,7 +3,9 @@ package io.hadron.raft.transport;
 import io.hadron.raft.machine.ControllerStateMachine;
 import io.hadron.raft.peer.Peers;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -33,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  *       refused, and learns of the change from the log.
  *   <li>Two Ratis candidates with equal logs grant each other's pre-vote, and then split the votes.
  *       Here the candidate with the smaller name refuses, if it has only just stood.
+ *   <li>Ratis accepts entries under its lock, but logs them after it. In between, the node could
+ *       vote for a candidate without these entries, or confirm a newer leader's entries, which the
+ *       older ones would then replace. Here only one message at a time changes the log or the term.
  * </ul>
  */
 public final class MemberAnswers {
@@ -44,31 +49,52 @@ public final class MemberAnswers {
     /** Wraps a server for the transport. */
     static RaftServer of(RaftServer server) {
         var round = new ElectionRound();
+        var appends = new ConfirmedAppends();
+        InvocationHandler handler =
+                (_, method, arguments) -> {
+                    RaftRpcRequestProto request =
+                            method.getParameterCount() == 0 ? null : request(arguments[0]);
+                    if (request == null) {
+                        return call(server, method, arguments);
+                    }
+                    requireAddressee(server, request);
+                    requireMember(server, request, arguments[0]);
+                    if (arguments[0] instanceof ReadIndexRequestProto) {
+                        return call(server, method, arguments);
+                    }
+                    RaftServer.Division division = division(server, request);
+                    synchronized (appends) {
+                        round.releaseAnswers(division);
+                        return switch (arguments[0]) {
+                            case AppendEntriesRequestProto append ->
+                                    appends.confirm(
+                                            division, append, server.appendEntriesAsync(append));
+                            case InstallSnapshotRequestProto install ->
+                                    appends.afterInstall(server.installSnapshot(install));
+                            case RequestVoteRequestProto vote -> vote(server, vote);
+                            default -> call(server, method, arguments);
+                        };
+                    }
+                };
         return (RaftServer)
                 Proxy.newProxyInstance(
                         RaftServer.class.getClassLoader(),
                         new Class<?>[] {RaftServer.class},
-                        (proxy, method, arguments) -> {
-                            RaftRpcRequestProto request =
-                                    arguments == null || arguments.length == 0
-                                            ? null
-                                            : request(arguments[0]);
-                            if (request != null) {
-                                requireAddressee(server, request);
-                                requireMember(server, request, arguments[0]);
-                                round.releaseAnswers(division(server, request));
-                            }
-                            Object result;
-                            try {
-                                result = method.invoke(server, arguments);
-                            } catch (InvocationTargetException e) {
-                                throw e.getCause();
-                            }
-                            return result instanceof RequestVoteReplyProto answer
-                                            && arguments[0] instanceof RequestVoteRequestProto asked
-                                    ? breakTie(server, asked, soften(server, asked, answer))
-                                    : result;
-                        });
+                        handler);
+    }
+
+    private static Object call(RaftServer server, Method method, Object[] arguments)
+            throws Throwable {
+        try {
+            return method.invoke(server, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static RequestVoteReplyProto vote(RaftServer server, RequestVoteRequestProto asked)
+            throws IOException {
+        return breakTie(server, asked, soften(server, asked, server.requestVote(asked)));
     }
 
     /** The sender and the addressee of a message between members, or null for other messages. */
