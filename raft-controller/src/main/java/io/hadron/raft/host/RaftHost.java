@@ -98,13 +98,19 @@ public final class RaftHost implements Closeable {
      */
     public void start(TermIndex opened) throws IOException, ControllerStartException {
         checkPort();
-        directory.load(server);
-        if (view.division().getInfo().isListener()) {
+        RaftServer.Division division = view.division();
+        // The lock keeps the node from voting until its votes are stored safely.
+        synchronized (division) {
+            directory.load(server);
+            LogInside.useVoteFile(
+                    division.getRaftLog(), new VoteFile(division, inside(), directory));
+        }
+        if (division.getInfo().isListener()) {
             inside().pauseElections(true);
             inside().leaveListenerRole();
         } else if (view.isBecomingVoter()) {
             // The node may stand for election only after its change to a voter is committed.
-            long change = view.division().getRaftConf().getLogEntryIndex();
+            long change = division.getRaftConf().getLogEntryIndex();
             inside().pauseElections(change > opened.getIndex());
             inside().beginVoting();
         }
@@ -196,7 +202,19 @@ public final class RaftHost implements Closeable {
         for (int ms = 0; ms < OWN_CLOSE_MS && machine.hasFailed() && isAlive(); ms++) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
+        RaftLog log = openedLog();
+        if (log != null) {
+            LogInside.endEviction(log);
+        }
         server.close();
+    }
+
+    private @Nullable RaftLog openedLog() {
+        try {
+            return view.division().getRaftLog();
+        } catch (RuntimeException notStarted) {
+            return null;
+        }
     }
 
     private boolean isAlive() {

@@ -8,13 +8,18 @@ import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ServerImplUtils;
 import org.apache.ratis.server.impl.TransferLeadership;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.util.Daemon;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.Timestamp;
@@ -40,6 +45,10 @@ public final class RaftInside {
     private final MethodHandle follow;
     private final MethodHandle handover;
     private final MethodHandle handoverReply;
+    private final MethodHandle votedFor;
+    private final MethodHandle election;
+    private final MethodHandle electionThread;
+    private final MethodHandle electionsPaused;
     private final VarHandle lastHeard;
 
     RaftInside(RaftServer.Division division) {
@@ -130,6 +139,18 @@ public final class RaftInside {
                             Class.forName(transfers.getName() + "$PendingRequest"),
                             "getReplyFuture",
                             MethodType.methodType(CompletableFuture.class));
+            votedFor =
+                    MethodHandles.filterReturnValue(
+                            in.findVirtual(server, "getState", MethodType.methodType(state)),
+                            in.findVirtual(
+                                    state, "getVotedFor", MethodType.methodType(RaftPeerId.class)));
+            Class<?> round = Class.forName(server.getPackageName() + ".LeaderElection");
+            election = inRole.findGetter(roleInfo, "leaderElection", AtomicReference.class);
+            electionThread =
+                    MethodHandles.privateLookupIn(round, own)
+                            .findGetter(round, "daemon", Daemon.class);
+            electionsPaused =
+                    inRole.findGetter(roleInfo, "pauseLeaderElection", AtomicBoolean.class);
             lastHeard = inFollower.findVarHandle(follower, "lastRpcTime", Timestamp.class);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this version of Ratis is not the one in the build", e);
@@ -250,6 +271,42 @@ public final class RaftInside {
                 stand.invoke(division, false);
                 return true;
             }
+        } catch (Throwable e) {
+            throw failed(e);
+        }
+    }
+
+    /**
+     * Makes a candidate without a running election a follower, so that it can stand again. Ratis
+     * leaves it a candidate if the vote could not be stored (RATIS-2645), or if elections were
+     * paused when it stood.
+     */
+    public void leaveEndedElection() {
+        try {
+            synchronized (division) {
+                DivisionInfo info = division.getInfo();
+                // A node that its election has shut down must stay a candidate: that tells why.
+                if (info.isCandidate() && lacksElection() && info.isAlive()) {
+                    long term = info.getCurrentTerm();
+                    Object _ = follow.invoke(division, term, false, "its election has ended");
+                }
+            }
+        } catch (Throwable e) {
+            throw failed(e);
+        }
+    }
+
+    private boolean lacksElection() throws Throwable {
+        Object round = ((AtomicReference<?>) election.invoke(role())).get();
+        return !((AtomicBoolean) electionsPaused.invoke(role())).get()
+                && (round == null || !((Thread) electionThread.invoke(round)).isAlive());
+    }
+
+    /** The term and the vote in memory. */
+    RaftStorageMetadata vote() {
+        try {
+            long term = division.getInfo().getCurrentTerm();
+            return RaftStorageMetadata.valueOf(term, (RaftPeerId) votedFor.invoke(division));
         } catch (Throwable e) {
             throw failed(e);
         }

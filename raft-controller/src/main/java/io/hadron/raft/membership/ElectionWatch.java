@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All rules of Ratis still hold, including the pre-vote: a follower that hears the leader, and
  * does not know that its process is gone, refuses its vote. This class also makes a leader without
- * a majority step down.
+ * a majority step down, and lets a candidate stand again whose election has failed.
  */
 public final class ElectionWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ElectionWatch.class);
@@ -141,6 +141,7 @@ public final class ElectionWatch implements AutoCloseable {
         long again = TICK_NANOS;
         try {
             forget(now);
+            inside.get().leaveEndedElection();
             if (!paused) {
                 inside.get().checkLeadership();
             }
