@@ -4,20 +4,21 @@ import io.hadron.ddl.FieldReader;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
-import java.util.Properties;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The way to the database. */
 final class Database {
-    private static final int CONNECT_SECONDS = 5;
     private static final int ANSWER_MS = 60_000;
     private static final int MYSQL_NEEDS_TLS = 3159;
     private static final String NEEDS_KEY = "RSA public key";
+    private static final String LACKS_TLS = "ssl not enabled";
 
     private final Dialect dialect;
     private final String url;
-    private final Properties login = new Properties();
-    private volatile boolean needsTls;
+    private final Map<String, String> login = new ConcurrentHashMap<>();
 
     private Database(Dialect dialect, String url) {
         this.dialect = dialect;
@@ -29,9 +30,7 @@ final class Database {
         String url =
                 fields.requiredText("url")
                         .orElse("jdbc:postgresql:")
-                        .replaceFirst("^jdbc:mysql:", "jdbc:mariadb:")
-                        // This default of MySQL's own driver is unknown to MariaDB's.
-                        .replaceFirst("(?i)(?<=[?&])sslMode=(PREFERRED)?(&|$)", "");
+                        .replaceFirst("^jdbc:mysql:", "jdbc:mariadb:");
         if (!url.matches("jdbc:(postgresql|mariadb):.*")) {
             fields.problem("url", "must begin with jdbc:postgresql:, jdbc:mariadb: or jdbc:mysql:");
         }
@@ -73,34 +72,39 @@ final class Database {
         }
     }
 
-    /** MySQL takes a password only over TLS. Like its own driver, we accept any certificate. */
-    private Connection login() throws SQLException {
-        try {
-            return open(needsTls);
-        } catch (SQLException e) {
-            boolean asksForTls =
-                    e.getErrorCode() == MYSQL_NEEDS_TLS || SqlFailure.text(e).contains(NEEDS_KEY);
-            if (!asksForTls || needsTls || url.matches("(?i).*[?&](sslMode|useSsl)=.*")) {
-                throw e;
-            }
-            try {
-                Connection connection = open(true);
-                needsTls = true;
-                return connection;
-            } catch (SQLException second) {
-                throw SqlFailure.text(second).contains("ssl not enabled") ? e : second;
-            }
-        }
+    List<ConnectAttempt> attempts() {
+        return ConnectAttempt.all(dialect, url, login);
     }
 
-    private Connection open(boolean tls) throws SQLException {
+    /** PostgreSQL's attempts are its hosts, and those of MariaDB its modes of TLS. */
+    private Connection login() throws SQLException {
+        SQLException failure = null;
+        for (ConnectAttempt attempt : attempts()) {
+            try {
+                return open(attempt);
+            } catch (SQLException e) {
+                boolean lacksTls = SqlFailure.text(e).contains(LACKS_TLS);
+                boolean needsTls =
+                        e.getErrorCode() == MYSQL_NEEDS_TLS
+                                || SqlFailure.text(e).contains(NEEDS_KEY);
+                if (dialect == Dialect.MARIADB && !lacksTls && !needsTls) {
+                    throw e;
+                }
+                failure = lacksTls && failure != null ? failure : e;
+            }
+        }
+        throw Objects.requireNonNull(failure);
+    }
+
+    private static Connection open(ConnectAttempt attempt) throws SQLException {
         // The caller reports failures; the driver would log them a second time.
         System.setProperty("mariadb.logging.disable", "true");
         try {
-            return DriverManager.getDriver(url).connect(url, options(tls));
+            return DriverManager.getDriver(attempt.url())
+                    .connect(attempt.url(), attempt.properties());
         } catch (SQLException e) {
             String text = String.valueOf(e.getMessage());
-            if (text.contains(url)
+            if (text.contains(attempt.url())
                     || text.startsWith("No suitable driver")
                     || text.startsWith("error parsing url")) {
                 throw new OutboxException(
@@ -111,29 +115,6 @@ final class Database {
         }
     }
 
-    /** The options of the URL override these. */
-    Properties options(boolean tls) {
-        Properties options = new Properties();
-        options.putAll(login);
-        if (dialect == Dialect.POSTGRES) {
-            options.put("connectTimeout", Integer.toString(CONNECT_SECONDS));
-            options.put("socketTimeout", Integer.toString(CONNECT_SECONDS));
-            // Named statements would stay behind in a shared session.
-            options.put("prepareThreshold", "0");
-        } else {
-            options.put("connectTimeout", Integer.toString(CONNECT_SECONDS * 1_000));
-            options.put("allowLocalInfile", "false");
-            if (tls) {
-                options.put("sslMode", "trust");
-            } else if (!url.matches("(?i).*[?&]sslMode=.*")) {
-                // The driver's own default, verify-full, would refuse the URLs that worked with
-                // earlier releases. This option would also win over an sslmode in lower case.
-                options.put("sslMode", "disable");
-            }
-        }
-        return options;
-    }
-
     /** Returns a permanent failure for an operator. */
     OutboxException refusal(SQLException failure, String urlSetting) {
         String advice;
@@ -141,6 +122,17 @@ final class Database {
             advice =
                     "MySQL takes a password only over TLS or with its key: put sslMode=trust or"
                             + " allowPublicKeyRetrieval=true into "
+                            + urlSetting;
+        } else if (SqlFailure.of(failure) == SqlFailure.TLS) {
+            boolean postgres = dialect == Dialect.POSTGRES;
+            advice =
+                    "the server needs TLS, with a certificate for its name. Name its authority with "
+                            + (postgres ? "sslrootcert=FILE" : "serverSslCert=FILE")
+                            + ", or on a worker with the Account's secret ca. Or put "
+                            + (postgres ? "sslmode=require" : "sslMode=trust")
+                            + " (not verified) or "
+                            + (postgres ? "sslmode=disable" : "sslMode=disable")
+                            + " (not encrypted) into "
                             + urlSetting;
         } else if (SqlFailure.of(failure) == SqlFailure.LOGIN) {
             advice =

@@ -14,6 +14,8 @@ enum SqlFailure {
     LIMIT,
     /** The login is refused. */
     LOGIN,
+    /** The server has no TLS, or a certificate that the connector cannot verify. */
+    TLS,
     /** The settings do not fit the database: a name, a type or a privilege. */
     SETTINGS,
     /** A constraint or a trigger refuses the change of one row. */
@@ -44,6 +46,14 @@ enum SqlFailure {
                     "authentication failed|no such (user|database)|no password was provided"
                             + "|RSA public key");
 
+    /** These have such states too. An expired certificate is not among them: it gets renewed. */
+    private static final Pattern TLS_TEXT =
+            Pattern.compile(
+                    "ssl not enabled|does not support SSL|PKIX path(?!.*validity check)"
+                            + "|Self signed certificates"
+                            + "|SSL hostname verification|hostnameverifier|SSL root certificate"
+                            + "|SSLSocketFactory class|cannot send password in clear");
+
     static SqlFailure of(SQLException failure) {
         SQLException first = first(failure);
         String state = Objects.requireNonNullElse(first.getSQLState(), "");
@@ -61,6 +71,9 @@ enum SqlFailure {
         }
         if (SETTINGS_CLASSES.contains(stateClass) || MYSQL_SETTINGS.contains(code)) {
             return SETTINGS;
+        }
+        if (TLS_TEXT.matcher(String.valueOf(first.getMessage())).find()) {
+            return TLS;
         }
         boolean login =
                 stateClass.equals("28")

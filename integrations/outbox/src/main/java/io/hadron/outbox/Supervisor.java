@@ -8,9 +8,12 @@ public interface Supervisor {
     /** For a connector that runs as a command. */
     Supervisor NONE = new Supervisor() {};
 
+    /** The name in {@link #login} of the authorities of the server's certificate, as PEM. */
+    String AUTHORITIES = "ca";
+
     /**
      * Gives {@code user} and {@code password} for the next connection, in place of those in the
-     * settings.
+     * settings, and optionally {@link #AUTHORITIES}.
      */
     default Map<String, String> login() {
         return Map.of();

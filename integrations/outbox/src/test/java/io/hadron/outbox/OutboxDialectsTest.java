@@ -25,6 +25,15 @@ class OutboxDialectsTest extends OutboxFixture {
     }
 
     @Test
+    void preferredTlsWorksWithAndWithoutTlsOnTheServer() throws Exception {
+        url += database.isPostgres() ? "?sslmode=prefer" : "?sslMode=PREFERRED";
+        usualTable();
+        sql("INSERT INTO outbox (data) VALUES ('a')");
+        connect("");
+        awaitValues("a");
+    }
+
+    @Test
     void idsThatBeganAgainStayUntilTheyAreMovedAsTheGuideSays() throws Exception {
         usualTable();
         String insert = "INSERT INTO outbox (`key`, data, created_at) VALUES ";

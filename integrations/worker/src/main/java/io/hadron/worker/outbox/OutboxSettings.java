@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.hadron.ddl.SourceFile;
 import io.hadron.outbox.OutboxConfig;
+import io.hadron.outbox.Supervisor;
 import io.hadron.plugin.Context;
 import io.hadron.plugin.Unusable;
 import io.hadron.worker.context.Reach;
@@ -89,7 +90,7 @@ final class OutboxSettings {
         return OutboxConfig.parse(new SourceFile("", root.toString()), Map.of());
     }
 
-    /** Reads the user and the password, and turns off the logins of the worker's own account. */
+    /** Reads user, password and authorities, and turns off the logins of the worker's own account. */
     static Map<String, String> login(Context context) {
         Map<String, String> login = new HashMap<>();
         String url = context.account().text("endpoint");
@@ -99,15 +100,27 @@ final class OutboxSettings {
         Optional.ofNullable(context.account().all().get("config.user"))
                 .ifPresent(user -> login.put("user", user));
         for (String name : context.secretNames()) {
-            if (!name.equals("user") && !name.equals(PASSWORD)) {
-                throw new Unusable(
-                        "A database has no use for the secret "
-                                + name
-                                + ". Name the Account's secret password.");
+            switch (name) {
+                case "user", PASSWORD -> login.put(name, context.secret(name));
+                case Supervisor.AUTHORITIES -> login.put(name, certificates(context.secret(name)));
+                default ->
+                        throw new Unusable(
+                                "A database has no use for the secret "
+                                        + name
+                                        + ". Name the Account's secret password, or ca.");
             }
-            login.put(name, context.secret(name));
         }
         return login;
+    }
+
+    /** MariaDB's driver would take any other text for a file or a URL. */
+    static String certificates(String secret) {
+        int start = secret.indexOf("-----BEGIN CERTIFICATE-----");
+        if (start < 0) {
+            throw new Unusable(
+                    "The Account's secret ca has no certificate. Store the database's authority as PEM.");
+        }
+        return secret.substring(start);
     }
 
     static String checked(String url) {

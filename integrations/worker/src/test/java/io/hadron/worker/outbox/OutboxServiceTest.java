@@ -80,6 +80,14 @@ class OutboxServiceTest {
     }
 
     @Test
+    void theSecretCaNamesNoFile() {
+        String pem = "-----BEGIN CERTIFICATE-----\nAA==\n-----END CERTIFICATE-----\n";
+        assertThat(OutboxSettings.certificates("# Shop\n" + pem)).isEqualTo(pem);
+        assertThatThrownBy(() -> OutboxSettings.certificates("ca.pem"))
+                .isInstanceOf(Unusable.class);
+    }
+
+    @Test
     @Tag("slow")
     void aRowThatIsReadAgainKeepsItsWorkId() throws Exception {
         TestDatabase database = TestDatabase.shared("postgres");
