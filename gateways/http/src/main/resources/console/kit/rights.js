@@ -96,8 +96,8 @@ function holds(rights, wanted) {
  * @param {Need[]} needs
  */
 export function missingRight(needs) {
-  const { mode, rights } = signedIn() ?? {};
-  if (mode !== 'required' || !rights) return '';
+  const { mode, caller, rights } = signedIn() ?? {};
+  if (mode === 'mixed' || caller === 'anonymous' || !rights) return '';
   const missing = needs
     .filter((choices) => !choices.some((wanted) => holds(rights, wanted)))
     .map((choices) => choices.map(({ right, target }) => right + (target && ` on ${target}`)))

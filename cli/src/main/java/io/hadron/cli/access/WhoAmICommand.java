@@ -36,9 +36,11 @@ public final class WhoAmICommand extends CliCommand {
                                 url,
                                 AccessText.roles(self.roles()),
                                 AccessText.time(self.expires()),
-                                mode.equals("required")
-                                        ? mode
-                                        : mode + ", so every caller may do everything");
+                                switch (mode) {
+                                    case "open" -> "open, so a caller without a token may do everything";
+                                    case "mixed" -> "mixed, so every caller may do everything";
+                                    default -> mode;
+                                });
         List<String> documents = self.documents();
         return documents.isEmpty() ? head : head + "\n" + String.join("---\n", documents);
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param documents the roles as YAML documents
  * @param expires end of the token or session; null = never
  * @param session whether the token comes from a login
- * @param mode {@code security.mode} of the node; only {@code required} enforces rights
+ * @param mode {@code security.mode} of the node
  */
 public record CallerDescription(
         String id,
@@ -24,5 +24,10 @@ public record CallerDescription(
     public CallerDescription {
         roles = List.copyOf(roles);
         documents = List.copyOf(documents);
+    }
+
+    /** Returns true if the node refuses this caller whatever its roles do not allow. */
+    public boolean rolesApply() {
+        return !mode.equals("mixed") && !id.equals("anonymous");
     }
 }

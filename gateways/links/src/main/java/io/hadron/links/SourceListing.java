@@ -57,7 +57,7 @@ final class SourceListing {
                             .progress()
                             .readForLink(request.getReadersOfList(), List.of()));
             CallerDescription token = client.admin().access().whoAmI();
-            if (token.mode().equals("required")) {
+            if (token.rolesApply()) {
                 all.addAllRoles(token.documents());
             }
         }

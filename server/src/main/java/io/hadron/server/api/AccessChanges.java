@@ -82,7 +82,7 @@ public record AccessChanges(
                         .filter(change ->
                                 Kind.of(change.getObject().getKind()).orElseThrow().isAccess())
                         .toList();
-        if (changes.isEmpty() || config.mode() == SecurityMode.OPEN) {
+        if (changes.isEmpty()) {
             return applied;
         }
         // An unchanged document may repeat an apply that a node has not confirmed.

@@ -125,7 +125,7 @@ public final class Admissions {
                 stranger,
                 method,
                 credentials,
-                isRequired() || credentials.isPassword() || credentials.scram() != null);
+                credentials.isPassword() || credentials.scram() != null);
     }
 
     /** Returns the node's signature for a login by SCRAM, or null unless the claim holds now. */
@@ -141,7 +141,9 @@ public final class Admissions {
                 .thenApply(result -> {
                     switch (result) {
                         case Accepted accepted -> parts.uses.note(accepted.proof());
-                        case Refused refusal when strict -> noteRefusal(stranger, method, refusal);
+                        case Refused refusal
+                                when strict || !refusal.ground().isToleratedIn(parts.config.mode()) ->
+                                noteRefusal(stranger, method, refusal);
                         case Refused refusal -> {
                             tolerate(stranger, method, refusal.failure());
                             return Accepted.ANONYMOUS;
@@ -318,20 +320,10 @@ public final class Admissions {
                 nextSweep.notAfter(pass.expiry());
                 return;
             }
-            Caller caller = pass.caller();
-            if (isRequired() || lapse.getCode() != ErrorCode.UNAUTHORIZED.number()) {
-                lapsed.increment();
-                api.audit().record(AuditEvent.refusal(caller, "CONNECTION", List.of(), lapse));
-                pass.end(lapse);
-            } else {
-                tolerate(caller, "CONNECTION", lapse);
-                pass.replace(Accepted.ANONYMOUS);
-            }
+            lapsed.increment();
+            api.audit().record(AuditEvent.refusal(pass.caller(), "CONNECTION", List.of(), lapse));
+            pass.end(lapse);
         }
-    }
-
-    private boolean isRequired() {
-        return parts.config.mode() == SecurityMode.REQUIRED;
     }
 
     /** Returns the number of credentials that were refused. */

@@ -3,6 +3,7 @@ package io.hadron.server.api;
 import io.hadron.control.node.CommandSender;
 import io.hadron.control.node.Partitions;
 import io.hadron.control.session.Caller;
+import io.hadron.control.session.Identity;
 import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.share.Shares;
 import io.hadron.core.cluster.MetadataView;
@@ -58,6 +59,7 @@ public final class Api {
     private final AtomicReference<Policy> checked = new AtomicReference<>(Policy.OPEN);
     private final Semaphore nextCheck = new Semaphore(1);
     private volatile Supplier<Policy> policy;
+    private volatile boolean trustsAnonymous;
     private volatile @Nullable Failure suspension;
 
     /**
@@ -89,7 +91,8 @@ public final class Api {
         parts = new NodeParts(this, config, node, watch);
         SecurityMode mode = config.security().mode();
         onlyReports = mode == SecurityMode.MIXED;
-        policy = mode == SecurityMode.OPEN ? () -> Policy.OPEN : RolePolicy.following(metadata);
+        trustsAnonymous = mode == SecurityMode.OPEN;
+        policy = RolePolicy.following(metadata);
         roleQuotas = new RoleQuotas(new Quotas(), mode, metadata, wouldRefuse);
         watch.onChange(this::metadataChanged);
         admissions = new Admissions(this, handlers.auth);
@@ -154,6 +157,7 @@ public final class Api {
      */
     public void enforce(Policy next) {
         policy = () -> next;
+        trustsAnonymous = false;
         connections.forEach(ApiConnection::checkAgain);
     }
 
@@ -182,15 +186,19 @@ public final class Api {
         return suspension;
     }
 
-    Policy policy() {
-        return policy.get();
+    /** An open node allows everything, except to callers whose credentials name their roles. */
+    Policy policy(Caller caller) {
+        Identity.Kind kind = caller.identity().kind();
+        return trustsAnonymous && (kind == Identity.Kind.ANONYMOUS || kind == Identity.Kind.NODE)
+                ? Policy.OPEN
+                : policy.get();
     }
 
     /**
      * Requests find a new policy by themselves. Channels need a check; at most one waits its turn.
      */
     private void metadataChanged() {
-        Policy now = policy();
+        Policy now = policy.get();
         if (!checked.getAndSet(now).equals(now) && nextCheck.tryAcquire()) {
             handlers.virtualThreads.execute(this::checkChannels);
         }

@@ -50,11 +50,11 @@ final class Checkpoint {
 
     private Guard strict() {
         Guard known = strict;
-        return known.policy().equals(api.policy()) ? known : renew();
+        return known.policy().equals(api.policy(caller())) ? known : renew();
     }
 
     private synchronized Guard renew() {
-        Guard next = strict.with(caller(), api.policy());
+        Guard next = strict.with(caller(), api.policy(caller()));
         strict = next;
         return next;
     }

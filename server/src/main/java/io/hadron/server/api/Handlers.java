@@ -111,8 +111,7 @@ final class Handlers {
                         watch,
                         new PartitionAnswers(
                                 () -> metadata.get().without(node.cluster().missing()), partitions),
-                        groups,
-                        config.security().mode());
+                        groups);
         this.schedules = new ScheduleAnswers(node, metadata, partitions, virtualThreads);
         this.changes =
                 new ChangeAnswers(

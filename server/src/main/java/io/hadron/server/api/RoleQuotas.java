@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives connections the quota of their caller's roles. The mode {@code open} has no quotas, and
+ * Gives connections the quota of their caller's roles. The mode
  * {@code mixed} slows callers down but refuses none.
  */
 record RoleQuotas(
@@ -23,7 +23,7 @@ record RoleQuotas(
         Supplier<MetadataView> metadata,
         WouldRefuse wouldRefuse) {
     void apply(Caller caller, ConnectionQuota connection) {
-        if (mode != SecurityMode.OPEN) {
+        if (mode != SecurityMode.OPEN || !caller.identity().roles().isEmpty()) {
             var stated =
                     caller.identity().roles().stream()
                             .map(name -> metadata.get().access().role(name))

@@ -26,7 +26,6 @@ import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject;
-import io.hadron.core.model.SecurityMode;
 import io.hadron.ddl.DdlRenderer;
 import io.hadron.ddl.DdlResult;
 import io.hadron.ddl.KafkaAccounts;
@@ -44,7 +43,6 @@ import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.api.group.GroupAnswers;
 import io.hadron.server.api.schema.CheckedSchemaChanges;
 import io.hadron.server.api.schema.DocumentKeyMasker;
-import io.hadron.server.api.schema.IgnoredQuotaWarnings;
 import io.hadron.server.api.schema.MissingPluginWarnings;
 import io.hadron.server.api.schema.PipelineStartCheck;
 import io.hadron.server.api.schema.RecordSizeCheck;
@@ -68,21 +66,18 @@ final class SchemaAnswers {
     private final ServingWaiter serving;
     private final PartitionAnswers partitions;
     private final GroupAnswers groups;
-    private final SecurityMode mode;
 
     SchemaAnswers(
             Supplier<MetadataView> metadata,
             RecordSizeCheck sizes,
             ServingWaiter serving,
             PartitionAnswers partitions,
-            GroupAnswers groups,
-            SecurityMode mode) {
+            GroupAnswers groups) {
         this.metadata = metadata;
         this.sizes = sizes;
         this.serving = serving;
         this.partitions = partitions;
         this.groups = groups;
-        this.mode = mode;
     }
 
     MetadataView view() {
@@ -109,14 +104,12 @@ final class SchemaAnswers {
         problems.sort(
                 Problem.inOrderOf(
                         request.getFilesList().stream().map(file -> file.getName()).toList()));
-        return IgnoredQuotaWarnings.warn(
-                mode,
-                MissingPluginWarnings.warn(
+        return MissingPluginWarnings.warn(
                         view,
                         plan,
                         SchemaWireCodec.plan(plan, consequences)
                                 .addAllProblems(SchemaWireCodec.problems(problems))
-                                .build()));
+                                .build());
     }
 
     /** The problems that the cluster controller does not look for. */
@@ -179,10 +172,8 @@ final class SchemaAnswers {
                                 .map(AppliedChange::ref)
                                 .toList(),
                         applied.version());
-                yield IgnoredQuotaWarnings.warn(
-                        mode,
-                        MissingPluginWarnings.warn(
-                                view, plan, SchemaWireCodec.applied(plan, consequences, applied)));
+                yield MissingPluginWarnings.warn(
+                                view, plan, SchemaWireCodec.applied(plan, consequences, applied));
             }
             case MetadataOutcome.Rejected rejected ->
                     throw SchemaWireCodec.rejected(placed(rejected.problems(), plan));

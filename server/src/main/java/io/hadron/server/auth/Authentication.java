@@ -1,6 +1,7 @@
 package io.hadron.server.auth;
 
 import io.hadron.control.session.Identity;
+import io.hadron.core.model.SecurityMode;
 import io.hadron.proto.wire.Failure;
 
 /** The result of a check of credentials. It holds no secret. */
@@ -27,9 +28,31 @@ public sealed interface Authentication {
      * @param failure safe to show to a stranger
      * @param object the user or token concerned, only for the audit trail; empty if there is none
      */
-    record Refused(Failure failure, String object) implements Authentication {
+    record Refused(Failure failure, String object, Ground ground) implements Authentication {
         public Refused(Failure failure) {
             this(failure, "");
+        }
+
+        public Refused(Failure failure, String object) {
+            this(failure, object, Ground.UNKNOWN);
+        }
+    }
+
+    /** Decides which security modes admit a refused caller as anonymous. */
+    enum Ground {
+        /** The credentials are missing, or mean nothing to this cluster. */
+        UNKNOWN,
+        /** The cluster has Issuers, and none of them accepts the signed token. */
+        ISSUER,
+        /** The cluster's own token or session was revoked, or has expired. */
+        ENDED;
+
+        public boolean isToleratedIn(SecurityMode mode) {
+            return switch (mode) {
+                case OPEN -> this == UNKNOWN;
+                case MIXED -> this != ENDED;
+                case REQUIRED -> false;
+            };
         }
     }
 }

@@ -16,6 +16,7 @@ import io.hadron.proto.AccessTokens;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.WarningCause;
 import io.hadron.server.auth.Authentication.Accepted;
+import io.hadron.server.auth.Authentication.Ground;
 import io.hadron.server.auth.Authentication.Refused;
 import io.hadron.server.config.SecurityWarning;
 import io.hadron.server.oidc.KeyTrouble;
@@ -145,7 +146,7 @@ public final class Authenticator {
     private CompletableFuture<Authentication> drawnToken(TokenHash plain, String host) {
         TokenHash hash = StoredSecret.find(access.get(), plain);
         Authentication known = lookUp(hash);
-        return !known.equals(UNKNOWN) || access.get().wasRevoked(hash)
+        return !known.equals(UNKNOWN)
                 ? completedFuture(known)
                 : shares.run(
                         host,
@@ -173,7 +174,7 @@ public final class Authenticator {
         TokenInfo token = view.token(hash);
         if (token != null) {
             return token.isExpired(now)
-                    ? new Refused(Refusals.expired(token.expiresMs()), "Token/" + token.name())
+                    ? new Refused(Refusals.expired(token.expiresMs()), "Token/" + token.name(), Ground.ENDED)
                     : new Accepted(
                             Identity.token(token.name(), token.roles()),
                             new Proof.Token(token),
@@ -181,7 +182,9 @@ public final class Authenticator {
         }
         SessionInfo session = view.session(hash);
         if (session == null) {
-            return UNKNOWN;
+            return view.wasRevoked(hash)
+                    ? new Refused(Refusals.UNKNOWN_TOKEN, "", Ground.ENDED)
+                    : UNKNOWN;
         }
         // An older node may have started this session for a stranger.
         IssuerInfo issuer =
@@ -190,7 +193,7 @@ public final class Authenticator {
             return new Refused(Refusals.OPEN_ISSUER, issuer.ref().toString());
         }
         return session.isExpired(now)
-                ? new Refused(Refusals.expired(session.expiresMs()))
+                ? new Refused(Refusals.expired(session.expiresMs()), "", Ground.ENDED)
                 : new Accepted(identityOf(session), new Proof.Session(hash), session.expiresMs());
     }
 
@@ -307,7 +310,7 @@ public final class Authenticator {
             }
             case Verdict.Refused(String reason) -> badSignedToken(reason);
 
-            case Verdict.Unavailable(String reason) -> new Refused(Refusals.notReady(reason));
+            case Verdict.Unavailable(String reason) -> new Refused(Refusals.notReady(reason), "", Ground.ISSUER);
         };
     }
 
@@ -315,6 +318,8 @@ public final class Authenticator {
         return new Refused(
                 Refusals.unauthorized(
                         reason,
-                        "Get a new token from the provider. If it fails too, ask an administrator to compare it with the Issuer."));
+                        "Get a new token from the provider. If it fails too, ask an administrator to compare it with the Issuer."),
+                "",
+                Ground.ISSUER);
     }
 }

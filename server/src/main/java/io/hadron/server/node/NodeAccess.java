@@ -134,7 +134,7 @@ final class NodeAccess implements PageGuard, AutoCloseable {
     @Override
     public CompletableFuture<Optional<Failure>> refusal(String token, Visitor visitor) {
         Api door = api;
-        if (door == null || config.security().mode() == SecurityMode.OPEN) {
+        if (door == null || (token.isEmpty() && config.security().mode() == SecurityMode.OPEN)) {
             return CompletableFuture.completedFuture(
                     required
                             ? Optional.of(Failures.of(ErrorCode.NOT_READY, "the node is starting"))

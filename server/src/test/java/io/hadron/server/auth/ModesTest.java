@@ -31,7 +31,7 @@ class ModesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"open", "mixed"})
-    void weakerModesNameTheirCallersAndRefuseOnlyPasswords(String mode) throws Exception {
+    void weakerModesNameTheirCallersAndTolerateUnknownTokens(String mode) throws Exception {
         try (SecuredNode node =
                         SecuredNode.start(
                                 directory,
@@ -53,7 +53,7 @@ class ModesTest {
                     "needs a password");
             assertThat(node.page("/metrics", "")).startsWith("200");
             wrong.revoke("ci");
-            assertThat(named.whoAmI().getCaller()).isEqualTo("anonymous");
+            named.assertClosed("revoked");
         }
     }
 

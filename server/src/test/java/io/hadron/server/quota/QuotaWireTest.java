@@ -221,24 +221,20 @@ class QuotaWireTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"open, 0", "mixed, 1024"})
-    void weakerModesRefuseNoConnection(String mode, long rate, @TempDir Path folder)
+    @CsvSource({"open, ERROR", "mixed, WELCOME"})
+    void onlyMixedAdmitsAConnectionBeyondTheQuota(String mode, FrameKind beyond, @TempDir Path folder)
             throws Exception {
         try (SecuredNode weak = SecuredNode.start(folder, Map.of("HADRON_SECURITY_MODE", mode))) {
             var role =
                     ChangeSet.of(
                             "role.yaml",
                             "{kind: Role, metadata: {name: one}, spec: {cluster: view, quota: {publish: 1KiB, connections: 1}}}");
-            var admin = weak.admin().admin();
-            assertThat(List.of(admin.plan(role), admin.apply(role)))
-                    .allMatch(answer ->
-                            answer.toString().contains("quota has no effect") == (rate == 0));
+            weak.admin().admin().apply(role);
             String token = weak.token("one", "one");
-            try (WireClient first = greet(weak, token);
-                    WireClient second = greet(weak, token)) {
-                for (WireClient.Frame answer : List.of(first.read(), second.read())) {
-                    assertThat(answer.kind()).isEqualTo(FrameKind.WELCOME);
-                    assertThat(answer.header(Welcome.parser()).getPublishRate()).isEqualTo(rate);
+            try (WireClient first = greet(weak, token)) {
+                assertThat(first.read().header(Welcome.parser()).getPublishRate()).isEqualTo(1024);
+                try (WireClient second = greet(weak, token)) {
+                    assertThat(second.read().kind()).isEqualTo(beyond);
                 }
             }
         }

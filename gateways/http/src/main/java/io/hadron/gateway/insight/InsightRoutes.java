@@ -3,7 +3,6 @@ package io.hadron.gateway.insight;
 import io.hadron.client.StartAt;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.model.RoleSpec;
-import io.hadron.core.model.SecurityMode;
 import io.hadron.gateway.route.HttpAnswer;
 import io.hadron.gateway.route.Param;
 import io.hadron.gateway.route.Request;
@@ -92,8 +91,9 @@ public final class InsightRoutes {
      * own transactions into a shared answer.
      */
     private boolean seesCluster(Request request) {
-        return host.config().security().mode() != SecurityMode.REQUIRED
-                || host.access().roles(request.admin().access().whoAmI().roles()).stream()
+        var caller = request.admin().access().whoAmI();
+        return !caller.rolesApply()
+                || host.access().roles(caller.roles()).stream()
                         .anyMatch(role -> role.cluster() != RoleSpec.ClusterRight.NONE);
     }
 

@@ -355,8 +355,9 @@ public final class Login {
         }
     }
 
+    /** After a failed renewal, the weaker modes may still admit a new connection. */
     private boolean isFinal(Failure failure) {
-        return (required || scram != null) && failure.getCode() == ErrorCode.UNAUTHORIZED.number();
+        return (required || scram != null || door == null) && failure.getCode() == ErrorCode.UNAUTHORIZED.number();
     }
 
     private void reject(Exchange<?> exchange, String cause) {

@@ -27,7 +27,7 @@ final class Admission {
     /** The rights to import and to promote cannot be tried before the mirrors exist. */
     static void checkCaller(Call call) {
         CallerDescription caller = call.admin().access().whoAmI();
-        if (caller.mode().equals("required")
+        if (caller.rolesApply()
                 && caller.documents().stream()
                         .noneMatch(role ->
                                 DocumentViews.of(role)

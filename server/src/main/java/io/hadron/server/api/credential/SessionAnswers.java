@@ -54,7 +54,7 @@ record SessionAnswers(AuthParts parts, AccessChanges changes) {
         };
     }
 
-    /** Outside the mode {@code required}, a caller whose token had expired has become anonymous. */
+    /** Outside the mode {@code required}, an anonymous caller may present a token later. */
     private static boolean mayBecome(Identity now, Identity next) {
         return now.kind() == Identity.Kind.ANONYMOUS || now.id().equals(next.id());
     }
