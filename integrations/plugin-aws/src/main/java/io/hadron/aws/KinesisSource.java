@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.services.kinesis.model.DescribeStreamSummaryResponse;
 import software.amazon.awssdk.services.kinesis.model.GetRecordsResponse;
+import software.amazon.awssdk.services.kinesis.model.HashKeyRange;
+import software.amazon.awssdk.services.kinesis.model.RecordDistributionStrategy;
 import software.amazon.awssdk.services.kinesis.model.Shard;
 import software.amazon.awssdk.services.kinesis.model.StreamDescriptionSummary;
 import software.amazon.awssdk.services.kinesis.model.StreamStatus;
@@ -59,11 +62,15 @@ final class KinesisSource implements Source {
     /** The time in which a reader that starts at the oldest record must get ahead of the expiry. */
     private static final Duration HEAD_START = Duration.ofMinutes(5);
 
+    private static final String NO_ORDER =
+            "The Kinesis stream has the record distribution AUTO, so the records of a key arrive in any order. Give it USER_PARTITION_KEY if their order matters.";
+
     /** The time {@code asked} is the worker's; {@code answered} is the service's. */
     private record Description(
             StreamStatus status,
             Instant created,
             Duration retention,
+            boolean ignoresKeys,
             Instant asked,
             Instant answered) {
         String splitId(String shard) {
@@ -75,7 +82,11 @@ final class KinesisSource implements Source {
     private final InstantSource clock;
     private final Start start;
     private final KinesisStream stream;
+    private final AtomicBoolean reportsNoOrder = new AtomicBoolean();
     private volatile @Nullable Description described;
+
+    /** The shards of the last listing, by the ids of their splits. */
+    private volatile Map<String, Shard> known = Map.of();
 
     KinesisSource(Context context, InstantSource clock) {
         this.context = context;
@@ -91,7 +102,10 @@ final class KinesisSource implements Source {
             throw new IOException(
                     "The Kinesis stream is being created. The connector waits for it.");
         }
-        List<Shard> shards = stream.shards();
+        if (reportsNoOrder.getAndSet(now.ignoresKeys()) != now.ignoresKeys()) {
+            context.report(now.ignoresKeys() ? NO_ORDER : "");
+        }
+        List<Shard> shards = shards(now);
         Set<String> listed = shards.stream().map(Shard::shardId).collect(Collectors.toSet());
         for (Shard shard : shards) {
             List<String> parents =
@@ -108,6 +122,30 @@ final class KinesisSource implements Source {
                             Split.ENDLESS,
                             parents.stream().map(now::splitId).toList()));
         }
+    }
+
+    private List<Shard> shards(Description now) throws IOException, InterruptedException {
+        List<Shard> shards = stream.shards();
+        Map<String, Shard> byId = new HashMap<>();
+        shards.forEach(shard -> byId.put(now.splitId(shard.shardId()), shard));
+        known = byId;
+        return shards;
+    }
+
+    /** Returns null if no aggregate of the page can be in the wrong shard, or if nobody can tell. */
+    private @Nullable HashKeyRange hashKeys(Split split, GetRecordsResponse page, Description now)
+            throws IOException, InterruptedException {
+        if (now.ignoresKeys()
+                || page.records().stream()
+                        .noneMatch(each ->
+                                Aggregates.looksLikeOne(each.data().asByteArrayUnsafe()))) {
+            return null;
+        }
+        if (!known.containsKey(split.id())) {
+            var _ = shards(now);
+        }
+        Shard shard = known.get(split.id());
+        return shard == null ? null : shard.hashKeyRange();
     }
 
     @Override
@@ -177,7 +215,9 @@ final class KinesisSource implements Source {
             GetRecordsResponse page,
             ShardPosition from,
             Description now,
-            Emitter out) {
+            Emitter out)
+            throws IOException, InterruptedException {
+        HashKeyRange hashKeys = hashKeys(split, page, now);
         ShardPosition at = from;
         int finished = 0;
         boolean emitted = false;
@@ -188,7 +228,17 @@ final class KinesisSource implements Source {
                     arrival.isBefore(start.time())
                             ? List.of()
                             : Aggregates.unpack(
-                                    record.partitionKey(), record.data().asByteArrayUnsafe());
+                                    record.partitionKey(),
+                                    record.data().asByteArrayUnsafe(),
+                                    hashKeys);
+            if (parts.isEmpty() && !arrival.isBefore(start.time())) {
+                LOG.warn(
+                        "{}: skipped the aggregate {} of {}, which has keys of other shards",
+                        context.name(),
+                        sequence,
+                        split.id());
+                context.count("misrouted", 1);
+            }
             at = at.notBefore(arrival);
             for (int i = sequence.equals(from.sequence()) ? from.parts() : 0;
                     i != ShardPosition.WHOLE && i < parts.size();
@@ -273,6 +323,7 @@ final class KinesisSource implements Source {
                         summary.streamStatus(),
                         summary.streamCreationTimestamp(),
                         Duration.ofHours(summary.retentionPeriodHours()),
+                        summary.recordDistributionStrategy() == RecordDistributionStrategy.AUTO,
                         clock.instant(),
                         answer.sdkHttpResponse()
                                 .firstMatchingHeader("Date")

@@ -16,7 +16,10 @@ import io.hadron.pluginfixtures.FakeContext;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.math.BigInteger;
 import java.time.Instant;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,6 +28,8 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Behaviour of the services that their emulators lack. */
 class RareAnswersTest {
@@ -208,6 +213,56 @@ class RareAnswersTest {
                     .matches("v1 time=2[-0-9T:]+Z sequence=7 parts=-1 limit=5 iterator=next");
         }
         assertThat(service.requests.get(3).body()).contains("AFTER_SEQUENCE_NUMBER", "\"7\"");
+    }
+
+    private static String aggregate(int sequence, String hex) {
+        HexFormat format = HexFormat.of();
+        byte[] data =
+                format.parseHex(
+                        "f3899ac2" + hex + format.formatHex(Bytes.digest("MD5", format.parseHex(hex))));
+        return "{'SequenceNumber':'"
+                + sequence
+                + "','ApproximateArrivalTimestamp':2,'PartitionKey':'a','Data':'"
+                + Base64.getEncoder().encodeToString(data)
+                + "'}";
+    }
+
+    /** The MD5 of the key y lies in the lower half of the hash keys, and that of x in the upper. */
+    @ParameterizedTest
+    @CsvSource({"USER_PARTITION_KEY, cd", "AUTO, abcd"})
+    void anAggregateInTheWrongShardIsSkippedUnlessTheStreamIgnoresKeys(
+            String distribution, String values) throws Exception {
+        service.answer(
+                200,
+                "{'StreamDescriptionSummary':{'StreamStatus':'ACTIVE','StreamCreationTimestamp':1,'RetentionPeriodHours':1000000,'RecordDistributionStrategy':'"
+                        + distribution
+                        + "'}}");
+        service.answer(
+                200,
+                "{'Shards':[{'ShardId':'a','HashKeyRange':{'StartingHashKey':'0','EndingHashKey':'"
+                        + BigInteger.TWO.pow(127)
+                        + "'}}]}");
+        context.checkpoints.put(
+                "a@1",
+                "v1 time=1970-01-01T00:00:02Z sequence= parts=-1 limit=5 iterator=i".getBytes(UTF_8));
+        service.answer(
+                200,
+                "{'Records':["
+                        + String.join(
+                                ",",
+                                // y=a and x=b
+                                aggregate(1, "0a01790a01781a0508001a01611a0508011a0162"),
+                                // y=c
+                                aggregate(2, "0a01791a0508001a0163"),
+                                // x=d, with the explicit hash key 7
+                                aggregate(3, "0a01781201371a07080010001a0164"))
+                        + "]}");
+        try (Source source = kinesis()) {
+            assertThat(String.join("", context.drain(source))).isEqualTo(values);
+        }
+        boolean auto = distribution.equals("AUTO");
+        assertThat(context.counters.getOrDefault("misrouted", 0L)).isEqualTo(auto ? 0L : 1L);
+        assertThat(context.note.contains("in any order")).isEqualTo(auto);
     }
 
     @Test
