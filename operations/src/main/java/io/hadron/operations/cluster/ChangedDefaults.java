@@ -72,6 +72,9 @@ final class ChangedDefaults {
         UNFINISHED_RECORDS(
                 "retention.time and tombstoneTime spare records that a group, a pipeline or a sink has not finished, and dead letters that nobody has redriven",
                 "write retention.unfinished: delete, after the upgrade"),
+        STRUCTURED_EVENTS(
+                "a structured CloudEvent that also has the header ce_type arrives as its data, without the envelope",
+                "let handlers that parse such an envelope accept the data too, before the upgrade"),
         UNCHECKED(
                 "the effect is unknown, since this version cannot read the document",
                 "compare the document with the changelog");
@@ -170,6 +173,7 @@ final class ChangedDefaults {
     private void checkGroup(ObjectRef ref, GroupSpec group) {
         checkHeld(ref, group.stream());
         checkHeld(ref, group.deadLetter());
+        addIf(!group.types().isEmpty(), Rule.STRUCTURED_EVENTS, ref);
         if (OwnLetters.areKept(FeatureLevel.SAFE_DEFAULTS, ref.qualified(), group)
                 && !RedriveMarks.isName(ref.name())) {
             add(Rule.OWN_LETTERS, ref.toString());
@@ -200,6 +204,12 @@ final class ChangedDefaults {
                 Rule.CANCELLED_OUTPUTS,
                 ref);
         addIf(!pipeline.unique(), Rule.REPEATED_TRIGGERS, ref);
+        addIf(
+                !pipeline.triggers().isEmpty()
+                        || !pipeline.events().cancelOn().isEmpty()
+                        || stages.stream().anyMatch(StageSpec::awaitsEvent),
+                Rule.STRUCTURED_EVENTS,
+                ref);
         addIf(
                 pipeline.end().historyTime() == null
                         && expires(ref.qualified().sibling(pipeline.input())),

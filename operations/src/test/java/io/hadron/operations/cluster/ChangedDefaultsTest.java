@@ -89,6 +89,22 @@ class ChangedDefaultsTest {
                         assertThat(change.objects()).containsExactly("Pipeline/default/bills"));
     }
 
+    @Test
+    void onlyReadersThatAskForTypesGetEventsUnwrapped() {
+        List<ObjectInfo> stored =
+                List.of(
+                        object("Group", "all", "stream: in"),
+                        object("Group", "typed", "stream: in, types: [made]"),
+                        object("Pipeline", "all", "input: in, stages: [{name: a}]"),
+                        object("Pipeline", "typed", "input: in, triggers: [made], stages: [{name: a}]"));
+        assertThat(ChangedDefaults.of(stored))
+                .filteredOn(change -> change.change().contains("CloudEvent"))
+                .singleElement()
+                .satisfies(change ->
+                        assertThat(change.objects())
+                                .containsExactly("Group/default/typed", "Pipeline/default/typed"));
+    }
+
     private static ObjectInfo deployed(String name, String branch, long revision) {
         ObjectInfo stream = object("Stream", name, "");
         return new ObjectInfo(stream.ref(), 1, 1, stream.yaml(), "", branch, revision);
