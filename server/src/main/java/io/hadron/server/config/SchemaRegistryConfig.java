@@ -26,7 +26,7 @@ public record SchemaRegistryConfig(
         @Setting(
                         value = "",
                         doc =
-                                "The subjects whose schemas a consumer of a stream may read through the node, such as {namespace}.{stream}-* or common.*. Default: all.")
+                                "The subjects whose schemas a consumer of a stream may read through the node, such as {namespace}.{stream}-* or common.*. Default: the stream's own subjects with their references; in the mode open, all.")
                 List<String> subjects) {
     public SchemaRegistryConfig {
         subjects = List.copyOf(subjects);

@@ -29,7 +29,7 @@ public final class RegistryHttp {
     public static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private static final int MOST_BYTES = 1 << 20;
-    private static final int MOST_SUBJECT_CHARS = 1_000;
+    static final int MOST_SUBJECT_CHARS = 1_000;
 
     /** After a timeout, all callers fail at once for this many times its length. */
     private static final int PAUSE_FACTOR = 3;

@@ -1,31 +1,52 @@
 package io.hadron.server.registry;
 
+import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.ddl.SourceFile;
+import io.hadron.ddl.YamlException;
+import io.hadron.ddl.YamlNode;
+import io.hadron.ddl.YamlTree;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.SequencedSet;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Keeps the consumers of a stream to the subjects that the node's settings allow them. */
+/** Keeps the consumers of a stream to the subjects that the node allows them. Thread-safe. */
 public final class SubjectFilter {
+    public static final List<String> ALL = List.of("*");
+
+    private static final Logger LOG = LoggerFactory.getLogger(SubjectFilter.class);
     private static final Pattern JSON_STRING = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+    private static final int MOST_REFERENCES = 4_096;
+
+    private record Reference(QualifiedName stream, String subject, int version) {}
 
     private final List<String> patterns;
+    private final Supplier<MetadataView> metadata;
+
+    /** A reader asks for references right after their schema, so the latest ones are enough. */
+    private final SequencedSet<Reference> references = new LinkedHashSet<>();
 
     /**
      * @param patterns with {@code *}, <code>{namespace}</code> and <code>{stream}</code>; none
-     *     allows all
+     *     allows the stream's own subjects, and the versions that their schemas refer to
      */
-    public SubjectFilter(List<String> patterns) {
+    public SubjectFilter(List<String> patterns, Supplier<MetadataView> metadata) {
         this.patterns = List.copyOf(patterns);
+        this.metadata = metadata;
     }
 
     /** As {@link RegistryHttp#read}. An id is allowed if any of its subjects is. */
     public RegistryHttp.Answer read(
             RegistryHttp registry, QualifiedName stream, String subject, int number)
             throws InterruptedException {
-        if (patterns.isEmpty()) {
+        if (patterns.equals(ALL)) {
             return registry.read(subject, number);
         }
         List<String> subjects = List.of(subject);
@@ -36,21 +57,69 @@ public final class SubjectFilter {
             }
             subjects = parse(answer.body());
         }
-        Predicate<String> allowed =
-                Pattern.compile(
-                                patterns.stream()
-                                        .map(pattern -> regex(pattern, stream))
-                                        .collect(Collectors.joining("|")))
-                        .asMatchPredicate();
-        return subjects.stream().anyMatch(allowed)
-                ? registry.read(subject, number)
-                : new RegistryHttp.Answer(
-                        "",
-                        "schemaRegistry.subjects denies "
-                                + (subject.isEmpty() ? "schema " + number : subject)
-                                + " to the consumers of "
-                                + stream,
-                        false);
+        if (!allowsAny(stream, subjects) && !isReferred(new Reference(stream, subject, number))) {
+            return new RegistryHttp.Answer(
+                    "",
+                    "schemaRegistry.subjects denies "
+                            + (subject.isEmpty() ? "schema " + number : subject)
+                            + " to the consumers of "
+                            + stream,
+                    false);
+        }
+        RegistryHttp.Answer answer = registry.read(subject, number);
+        if (patterns.isEmpty()) {
+            allowReferences(stream, answer.body());
+        }
+        return answer;
+    }
+
+    private boolean allowsAny(QualifiedName stream, List<String> subjects) {
+        Stream<String> allowed =
+                patterns.isEmpty()
+                        ? OwnSubjects.of(metadata.get(), stream)
+                        : patterns.stream().map(pattern -> regex(pattern, stream));
+        return allowed.map(regex -> Pattern.compile(regex).asMatchPredicate())
+                .anyMatch(test -> subjects.stream().anyMatch(test));
+    }
+
+    private synchronized boolean isReferred(Reference wanted) {
+        return references.contains(wanted);
+    }
+
+    private synchronized void allow(Reference reference) {
+        references.addLast(reference);
+        if (references.size() > MOST_REFERENCES) {
+            references.removeFirst();
+        }
+    }
+
+    private void allowReferences(QualifiedName stream, String json) {
+        try {
+            for (YamlNode schema : YamlTree.read(new SourceFile("schema", json))) {
+                if (field(schema, "references") instanceof YamlNode.Items list) {
+                    for (YamlNode each : list.values()) {
+                        if (field(each, "subject") instanceof YamlNode.Scalar subject
+                                && field(each, "version") instanceof YamlNode.Scalar version
+                                && !subject.text().isEmpty()
+                                && subject.text().length() <= RegistryHttp.MOST_SUBJECT_CHARS) {
+                            allow(new Reference(stream, subject.text(), Integer.parseInt(version.text())));
+                        }
+                    }
+                }
+            }
+        } catch (YamlException | NumberFormatException e) {
+            LOG.debug("the references of a schema of {} are unreadable, and stay denied", stream, e);
+        }
+    }
+
+    private static @Nullable YamlNode field(YamlNode object, String name) {
+        List<YamlNode.Entry> entries =
+                object instanceof YamlNode.Mapping mapping ? mapping.entries() : List.of();
+        return entries.stream()
+                .filter(entry -> entry.key().text().equals(name))
+                .map(YamlNode.Entry::value)
+                .findFirst()
+                .orElse(null);
     }
 
     private static String regex(String pattern, QualifiedName stream) {

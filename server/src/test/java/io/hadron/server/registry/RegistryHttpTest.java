@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.server.api.Shop;
 import io.hadron.server.certs.CertificateFolder;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.tls.TestTls;
@@ -41,7 +42,7 @@ class RegistryHttpTest {
                         }
                     });
             RegistryHttp http = client(stub.urlWithPassword(), PATIENCE);
-            var filter = new SubjectFilter(List.of("{namespace}.{stream}-*", "common.*"));
+            var filter = new SubjectFilter(List.of("{namespace}.{stream}-*", "common.*"), () -> Shop.STATE);
             QualifiedName other = QualifiedName.parse("lab/orders");
 
             assertThat(filter.read(http, QualifiedName.parse("shop/orders"), "", 1).body())

@@ -3,6 +3,7 @@ package io.hadron.server.api.registry;
 import io.hadron.control.share.Shares;
 import io.hadron.control.share.Team;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.SecurityMode;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.RegistryReadRequest;
 import io.hadron.proto.wire.RegistryReadResponse;
@@ -40,7 +41,9 @@ public final class RegistryOperations {
 
     private RegistryOperations(NodeParts parts) {
         SchemaRegistryConfig config = parts.config().schemaRegistry();
-        subjects = new SubjectFilter(config.subjects());
+        boolean unlimited =
+                config.subjects().isEmpty() && parts.config().security().mode() == SecurityMode.OPEN;
+        subjects = new SubjectFilter(unlimited ? SubjectFilter.ALL : config.subjects(), parts.metadata());
         registry = config.isSet() ? new RegistryHttp(config.access(), RegistryHttp.PATIENCE) : null;
     }
 
