@@ -1,6 +1,6 @@
 # Three nodes on one machine. They need a secret, the same in every later command:
 #   export HADRON_CLUSTER_SECRET=$(openssl rand -hex 32)
-# Everybody who reaches their ports may do everything, unless you add secure.yaml. The first time:
+# Every program on this machine may do everything, unless you add secure.yaml. The first time:
 #   HADRON_BOOTSTRAP=true docker compose -f deploy/docker/compose.yaml up
 # and from then on without HADRON_BOOTSTRAP: a first node that has lost its volume must not begin a second cluster. To replace it,
 # let it join the others: HADRON_JOIN=node-2:7401,node-3:7402 docker compose -f deploy/docker/compose.yaml up -d node-1
@@ -9,8 +9,9 @@
 # The image is built without a container engine, and loaded from a file:
 #   ./hadron package --image target/image.tar && docker load -i target/image.tar
 #
-# Clients on this machine connect to localhost:7400, 7401 and 7402. For other machines, set HADRON_ADVERTISED to a name or address of this
-# machine. Containers in the nodes' network connect to node-1:7410, node-2:7410 and node-3:7410. Add kafka.yaml for Kafka's clients.
+# Clients on this machine connect to localhost:7400, 7401 and 7402. For other machines, add secure.yaml, set HADRON_ADVERTISED to a name
+# of this machine, and remove 127.0.0.1 from the ports.
+# Containers in the nodes' network connect to node-1:7410, node-2:7410 and node-3:7410. Add kafka.yaml for Kafka's clients.
 #
 # The console is at http://localhost:7480/ with HADRON_ADMIN_API=on, and at https://localhost:7480/ with secure.yaml.
 #
@@ -24,6 +25,7 @@ x-node: &node
 x-settings: &settings
   HADRON_CLUSTER_SECRET: ${HADRON_CLUSTER_SECRET:?set it to 32 or more random characters; for a cluster that ran without it, see CHANGELOG.md}
   HADRON_CLUSTER_OTHER_SECRET:
+  HADRON_SECURITY_MODE: ${HADRON_SECURITY_MODE:-open}
   HADRON_ADMIN_API:
   HADRON_ADMIN_URL:
   HADRON_LISTEN_ADVERTISED_HOST: ${HADRON_ADVERTISED:-localhost}
@@ -41,7 +43,7 @@ services:
       HADRON_CONTROLLER_ADVERTISED: node-1
       HADRON_CLUSTER_BOOTSTRAP: ${HADRON_BOOTSTRAP:-false}
       HADRON_CLUSTER_JOIN: ${HADRON_JOIN:-}
-    ports: ["7400:7400", "7480:7480"]
+    ports: ["127.0.0.1:7400:7400", "127.0.0.1:7480:7480"]
     volumes: ["node-1:/data"]
 
   node-2:
@@ -56,7 +58,7 @@ services:
       HADRON_CONTROLLER_ADVERTISED: node-2
       HADRON_CLUSTER_BOOTSTRAP: "false"
       HADRON_CLUSTER_JOIN: node-1:7400
-    ports: ["7401:7401", "7481:7480"]
+    ports: ["127.0.0.1:7401:7401", "127.0.0.1:7481:7480"]
     volumes: ["node-2:/data"]
 
   node-3:
@@ -71,7 +73,7 @@ services:
       HADRON_CONTROLLER_ADVERTISED: node-3
       HADRON_CLUSTER_BOOTSTRAP: "false"
       HADRON_CLUSTER_JOIN: node-1:7400,node-2:7401
-    ports: ["7402:7402", "7482:7480"]
+    ports: ["127.0.0.1:7402:7402", "127.0.0.1:7482:7480"]
     volumes: ["node-3:/data"]
 
 volumes:

@@ -11,7 +11,7 @@ services:
       HADRON_LISTENERS: |
         - {name: inside, port: 7410, advertisedHost: node-1}
         - {name: inside-kafka, protocol: kafka, port: 9102, advertisedHost: node-1}
-    ports: ["9092:9092"]
+    ports: ["127.0.0.1:9092:9092"]
 
   node-2:
     environment:
@@ -20,7 +20,7 @@ services:
       HADRON_LISTENERS: |
         - {name: inside, port: 7410, advertisedHost: node-2}
         - {name: inside-kafka, protocol: kafka, port: 9102, advertisedHost: node-2}
-    ports: ["9093:9093"]
+    ports: ["127.0.0.1:9093:9093"]
 
   node-3:
     environment:
@@ -29,4 +29,4 @@ services:
       HADRON_LISTENERS: |
         - {name: inside, port: 7410, advertisedHost: node-3}
         - {name: inside-kafka, protocol: kafka, port: 9102, advertisedHost: node-3}
-    ports: ["9094:9094"]
+    ports: ["127.0.0.1:9094:9094"]

@@ -22,11 +22,14 @@ bootstrap: false
 # Runs a Job before each upgrade and rollback, which rejects a change that could cost a partition its majority.
 rolloutCheck: true
 
+# RollingUpdate or OnDelete. Choose OnDelete if no hook runs, and restart the pods with deploy/kubernetes/restart.
+updateStrategy: RollingUpdate
+
 # The pause between two pods of a rolling update. Older versions of Kubernetes ignore it for pods that start in parallel.
 minReadySeconds: 30
 
 security:
-  # required, mixed or open. With fromSecret, nodes read the key "mode" of the Secret, and are open without that key.
+  # required, mixed or open. With fromSecret, nodes read the key "mode" of the Secret, and do not start without it.
   mode: required
   # An existing Secret with the cluster secret in "secret", and "otherSecret" during a rotation. Default: NAME.
   secretName: ""

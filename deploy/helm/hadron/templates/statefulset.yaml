@@ -11,6 +11,11 @@ spec:
   replicas: {{ .Values.replicas }}
   # After a stop of all nodes, no node becomes ready alone.
   podManagementPolicy: Parallel
+  {{- if eq (toString .Values.updateStrategy) "OnDelete" }}
+  # A rolling update stops the last pod even while another one is down. Restart the pods with deploy/kubernetes/restart.
+  # The null removes the default of an earlier rolling update, which Kubernetes rejects beside OnDelete.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  {{- end }}
   # Time for DNS caches to learn the new address of a pod before the next one stops.
   minReadySeconds: {{ .Values.minReadySeconds }}
   selector:
@@ -107,7 +112,7 @@ spec:
             - name: HADRON_SECURITY_MODE
             {{- if eq $mode "fromSecret" }}
               valueFrom:
-                secretKeyRef: {name: {{ include "hadron.secret" . }}, key: mode, optional: true}
+                secretKeyRef: {name: {{ include "hadron.secret" . }}, key: mode}
             {{- else }}
               value: {{ $mode }}
             # For commands that are run with kubectl exec.

@@ -44,7 +44,9 @@ class ComposeFileTest {
         services = map(all.get("services"));
         volumes = map(all.get("volumes"));
         services.forEach((name, service) -> {
-            Map<String, String> environment = new LinkedHashMap<>();
+            // As in the image.
+            Map<String, String> environment =
+                    new LinkedHashMap<>(Map.of("HADRON_LISTEN_HOST", "0.0.0.0"));
             merged(map(map(service).get("environment")))
                     .forEach((key, value) -> {
                         if (value != null) { // else it is not set
@@ -96,7 +98,8 @@ class ComposeFileTest {
             int port = config.listen().port();
             assertThat(map(services.get(name)).get("ports"))
                     .asInstanceOf(InstanceOfAssertFactories.LIST)
-                    .contains(port + ":" + port);
+                    .contains("127.0.0.1:" + port + ":" + port)
+                    .allMatch(published -> published.toString().startsWith("127.0.0.1:"));
         });
         assertThat(nodes.values().stream().map(config -> config.listen().port()))
                 .doesNotHaveDuplicates();
@@ -123,7 +126,7 @@ class ComposeFileTest {
                                     + one.addressForClients(config.listen(), one.port()))
                     .containsExactly("HADRON " + name + ":7410", "KAFKA " + name + ":9102");
             int port = config.kafka().port();
-            assertThat(map(added.get(name)).get("ports")).isEqualTo(List.of(port + ":" + port));
+            assertThat(map(added.get(name)).get("ports")).isEqualTo(List.of("127.0.0.1:" + port + ":" + port));
         });
     }
 

@@ -110,6 +110,7 @@ class ChartClusterTest {
         hadron("pub orders kept");
         shell.run(
                 "kubectl delete configmap hadron-first-start; kubectl apply -f deploy/kubernetes/hadron.yaml");
+        shell.run("timeout 20m deploy/kubernetes/restart");
         awaitPods(3);
         assertThat(hadron("peek orders")).contains("kept");
         shell.run(ChartInstallTest.HAND_OVER.formatted("shop") + INSTALL + "zones.enabled=true");

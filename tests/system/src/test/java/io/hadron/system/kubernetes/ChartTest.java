@@ -55,6 +55,14 @@ class ChartTest {
     }
 
     @Test
+    void theManifestDemandsItsModeAndStopsNoPodByItself() throws Exception {
+        JsonNode set = parse(shell.run("deploy/kubernetes/generate")).getLast();
+        assertThat(set.at("/spec/updateStrategy/type").asText()).isEqualTo("OnDelete");
+        assertThat(set.findValues("secretKeyRef"))
+                .contains(JSON.createObjectNode().put("name", "hadron").put("key", "mode"));
+    }
+
+    @Test
     void theChartHasTheVersionOfTheProject() throws Exception {
         String version = Files.readString(ROOT.resolve("pom.xml")).split("</?version>", 3)[1];
         assertThat(shell.run("helm show chart deploy/helm/hadron").lines())
