@@ -28,7 +28,7 @@ public final class HarnessMain {
     private static final String USAGE_TEXT =
             """
             usage: hadron harness --all | --short | --scenario F01[,F06...] | --list
-                     [--rounds N] [--nodes N] [--seed S] [--brief] [--secure] [--set VARIABLE=VALUE] [--image NAME] [--work DIR] [--out DIR | --no-report]
+                     [--rounds N] [--nodes N] [--seed S] [--brief] [--secure] [--released] [--set VARIABLE=VALUE] [--image NAME] [--work DIR] [--out DIR | --no-report]
                    hadron harness --soak TIME [--seed S] [--set VARIABLE=VALUE] [--work DIR] [--out DIR | --no-report]
                    hadron harness --soak-report DIR
               --all        all scenarios, with the full number of rounds
@@ -39,6 +39,7 @@ public final class HarnessMain {
                            judge the stored soak.tsv of a directory again, and write its page and chart
               --brief      shorter pauses
               --secure     nodes require TLS and tokens
+              --released   nodes run the latest released version, to see that a scenario finds its fault
               --set        an environment variable of every node; may be repeated
               --image NAME run nodes in containers of this image instead of processes
               --out DIR    directory for the result pages and their table (default: target/harness)\
@@ -138,7 +139,8 @@ public final class HarnessMain {
                                     request.seed,
                                     request.image,
                                     request.settings,
-                                    request.secure));
+                                    request.secure,
+                                    request.released));
             if (result.verdict() != Result.Verdict.SKIPPED) {
                 played++;
             }

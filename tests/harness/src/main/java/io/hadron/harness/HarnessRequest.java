@@ -43,6 +43,9 @@ final class HarnessRequest {
     @Option(names = "--secure")
     boolean secure;
 
+    @Option(names = "--released")
+    boolean released;
+
     @Option(names = "--list")
     boolean list;
 
@@ -67,6 +70,10 @@ final class HarnessRequest {
         if (request.secure && !request.image.isEmpty()) {
             throw new IllegalArgumentException(
                     "--secure needs nodes in processes: leave out --image");
+        }
+        if (request.released && (soaks || !request.image.isEmpty())) {
+            throw new IllegalArgumentException(
+                    "--released plays scenarios in processes: leave out --image and --soak");
         }
         return request;
     }

@@ -52,6 +52,9 @@ public final class Catalog {
         if (options.secure() && scenario.needs().contains(Need.HISTORY)) {
             return "begins with a released version that knows no TLS: leave out --secure";
         }
+        if (options.secure() && scenario.needs().contains(Need.PLAIN_PORTS)) {
+            return "plays nodes without TLS: leave out --secure";
+        }
         String here = scenario.obstacle();
         if (here != null || options.image().isEmpty()) {
             return here;

@@ -11,7 +11,7 @@ import io.hadron.harness.workload.SchemaLoad;
 import java.time.Duration;
 import java.util.List;
 
-/** Faults of the cluster controller: F40 to F43, F47. */
+/** Faults of the cluster controller: F40 to F43, F47, F125 and F126. */
 final class ControllerScenarios {
     private static final Duration SCHEMA_PAUSE = Duration.ofMillis(50);
 
@@ -56,7 +56,21 @@ final class ControllerScenarios {
                                 + " metadata",
                         "X3, no loop",
                         5,
-                        ControllerScenarios::staleMetadata));
+                        ControllerScenarios::staleMetadata),
+                Scenario.of(
+                        "F125",
+                        "the controller's leader killed while the other voters have no file handles",
+                        "V1 X1",
+                        3,
+                        ElectionFaults::withoutFileHandles,
+                        Need.PRLIMIT),
+                Scenario.of(
+                        "F126",
+                        "a voter of the controller gets a new entry and a request for its vote at once",
+                        "X1 V1",
+                        2,
+                        ElectionFaults::entryAndVoteAtOnce,
+                        Need.PLAIN_PORTS));
     }
 
     static void controllerLeader(Trial trial) throws Exception {

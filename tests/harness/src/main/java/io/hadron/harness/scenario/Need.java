@@ -12,6 +12,9 @@ public enum Need {
     LOOP_DISK,
     COMPILER,
     DOCKER,
+    PRLIMIT,
+    /** Nodes without TLS, because the harness plays other nodes. */
+    PLAIN_PORTS,
     /** The project's history, to build a released version. */
     HISTORY;
 
@@ -24,6 +27,8 @@ public enum Need {
                     Commands.exists("gcc")
                             ? null
                             : "needs gcc, to build a library that intercepts system calls";
+            case PRLIMIT -> Commands.exists("prlimit") ? null : "needs prlimit";
+            case PLAIN_PORTS -> null;
             case HISTORY -> ReleasedBuild.FIRST.missing();
             case DOCKER -> hasDocker() ? null : "no Docker engine runs here";
         };

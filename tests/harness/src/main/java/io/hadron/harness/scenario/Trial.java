@@ -4,6 +4,7 @@ import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.ContainerCluster;
 import io.hadron.harness.cluster.Preparation;
 import io.hadron.harness.cluster.ProcessCluster;
+import io.hadron.harness.cluster.ReleasedBuild;
 import io.hadron.harness.cluster.StartableCluster;
 import io.hadron.harness.workload.Outages;
 import io.hadron.harness.workload.WorkloadSpec;
@@ -176,7 +177,12 @@ public final class Trial implements AutoCloseable {
                         image.isEmpty()
                                 ? new ProcessCluster(all, work, disks)
                                 : new ContainerCluster(all, image, disks));
-        cluster.preparing(preparation);
+        cluster.preparing(node -> {
+            if (options.released()) {
+                node.install(ReleasedBuild.LATEST.classPath());
+            }
+            preparation.prepare(node);
+        });
         cluster.start();
         return cluster;
     }

@@ -14,6 +14,7 @@ import java.util.TreeMap;
  * @param settings environment variables of every node; they take precedence over those of the
  *     scenario
  * @param secure whether every cluster requires TLS and tokens
+ * @param released whether the nodes begin with the latest released version
  */
 public record TrialOptions(
         int rounds,
@@ -22,7 +23,8 @@ public record TrialOptions(
         long seed,
         String image,
         Map<String, String> settings,
-        boolean secure) {
+        boolean secure,
+        boolean released) {
     public TrialOptions {
         settings = Map.copyOf(settings);
     }
@@ -35,7 +37,7 @@ public record TrialOptions(
             long seed,
             String image,
             Map<String, String> settings) {
-        this(rounds, nodes, brief, seed, image, settings, false);
+        this(rounds, nodes, brief, seed, image, settings, false, false);
     }
 
     /** Returns the options as arguments of the command. */
@@ -43,6 +45,7 @@ public record TrialOptions(
         var words = new StringBuilder("--rounds " + rounds + " --nodes " + nodes);
         words.append(brief ? " --brief" : "");
         words.append(secure ? " --secure" : "");
+        words.append(released ? " --released" : "");
         words.append(image.isEmpty() ? "" : " --image " + image);
         new TreeMap<>(settings)
                 .forEach((name, value) ->

@@ -38,7 +38,8 @@ class ShortSetTest {
                         System.nanoTime() & 0xFFFFFF,
                         "",
                         Map.of(),
-                        id.equals(SECURED));
+                        id.equals(SECURED),
+                        false);
         Result result = new Player(work, Silence.STREAM).play(scenario, options);
         assertThat(result.problems()).as("seed %d", result.played().seed()).isEmpty();
     }

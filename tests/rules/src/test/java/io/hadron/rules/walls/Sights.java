@@ -162,7 +162,10 @@ final class Sights {
                                     "software.amazon..",
                                     List.of("io.hadron.aws..", "io.hadron.objectstore")),
                             Map.entry("org.rocksdb..", List.of("io.hadron.storage.rocksdb..")),
-                            Map.entry("org.apache.ratis..", List.of("io.hadron.raft..")),
+                            // The harness plays voters of the cluster controller.
+                            Map.entry(
+                                    "org.apache.ratis..",
+                                    List.of("io.hadron.raft..", "io.hadron.harness.cluster")),
                             Map.entry(
                                     "io.netty..",
                                     List.of(
