@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConsumerController implements LogListener, PartitionListener {
     private final ReadablePartition partition;
+    private final TermClock clock;
     private final ReplicaLog log;
     private final GivenUpGroups givenUp;
     private final ConsumerJournal journal;
@@ -53,8 +54,10 @@ public final class ConsumerController implements LogListener, PartitionListener 
             long group,
             ReadablePartition partition,
             GroupDirectory directory,
-            ConsumerServices services) {
+            ConsumerServices ofNode) {
         this.partition = partition;
+        this.clock = new TermClock(ofNode.clock());
+        ConsumerServices services = ofNode.with(clock);
         Shard shard = partition.shard();
         StoredState state = StoredState.onDisk(shard.store(), group);
         this.log =
@@ -88,7 +91,7 @@ public final class ConsumerController implements LogListener, PartitionListener 
         this.machines = List.of(groups, pipelines);
         this.leadership =
                 new ConsumerLeadership(
-                        machines, journal, givenUp, partition, services.leaders(), this::isLeading);
+                        machines, journal, givenUp, partition, services.leaders(), this);
         journal.open(machines);
         partition.attach(this);
     }
@@ -324,7 +327,11 @@ public final class ConsumerController implements LogListener, PartitionListener 
         return log;
     }
 
-    /** The system's clock has jumped: the timers for delays are set anew. Any thread. */
+    TermClock clock() {
+        return clock;
+    }
+
+    /** The cluster's time has jumped: the timers for delays are set anew. Any thread. */
     public void clockJumped() {
         log.shard().execute(() -> machines.forEach(LogMachine::queueFlush));
     }

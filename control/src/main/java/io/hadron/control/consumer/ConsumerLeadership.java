@@ -13,11 +13,10 @@ import io.hadron.proto.wire.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 
 /**
  * Begins and ends the terms of the machines of a consumer controller. They lead once their log and
- * their partition both serve. Shard thread only.
+ * their partition both serve, and the node knows the cluster's time. Shard thread only.
  */
 final class ConsumerLeadership {
     private static final long RETRY_MS = 5;
@@ -29,7 +28,7 @@ final class ConsumerLeadership {
     private final ReadablePartition partition;
     private final Shard shard;
     private final LeaderHints hints;
-    private final BooleanSupplier leading;
+    private final ConsumerController controller;
 
     /** The readers that keep this replica from leading. */
     private List<ReaderAhead> ahead = List.of();
@@ -48,23 +47,20 @@ final class ConsumerLeadership {
      */
     private record ReaderAhead(LogMachine machine, ObjectId id) {}
 
-    /**
-     * @param leading true within a term, until a machine fails
-     */
     ConsumerLeadership(
             List<LogMachine> machines,
             ConsumerJournal journal,
             GivenUpGroups givenUp,
             ReadablePartition partition,
             LeaderHints hints,
-            BooleanSupplier leading) {
+            ConsumerController controller) {
         this.machines = machines;
         this.journal = journal;
         this.givenUp = givenUp;
         this.partition = partition;
         this.shard = partition.shard();
         this.hints = hints;
-        this.leading = leading;
+        this.controller = controller;
     }
 
     void logServes() {
@@ -87,7 +83,7 @@ final class ConsumerLeadership {
     }
 
     private boolean isToLead() {
-        return !leading.getAsBoolean()
+        return !controller.isLeading()
                 && logServes
                 && partition.isServing()
                 && givenUp.reason() == null;
@@ -96,6 +92,11 @@ final class ConsumerLeadership {
     private void leadNow() {
         leadQueued = false;
         if (!isToLead()) {
+            return;
+        }
+        if (!controller.clock().beginTerm()) {
+            leadQueued = true;
+            shard.schedule(RETRY_MS, this::leadNow);
             return;
         }
         if (!replayed && !journal.lead(partition.losses().any())) {
@@ -115,7 +116,7 @@ final class ConsumerLeadership {
             }
         }
         configure();
-        if (leading.getAsBoolean()) {
+        if (controller.isLeading()) {
             resume();
         }
     }
@@ -168,14 +169,14 @@ final class ConsumerLeadership {
             lead();
         }
         for (LogMachine machine : machines) {
-            if (leading.getAsBoolean()) {
+            if (controller.isLeading()) {
                 machine.configure();
             }
         }
     }
 
     void partitionAdvanced(long committedEnd, long firstOffset) {
-        if (!leading.getAsBoolean()) {
+        if (!controller.isLeading()) {
             lead();
             return;
         }

@@ -13,7 +13,6 @@ import io.hadron.core.model.QualifiedName;
  * Services that all consumer controllers of a node share.
  *
  * @param memory for batches that are kept between deliveries
- * @param clock wall time at start plus monotonic time since: it never jumps
  */
 public record ConsumerServices(
         LogServices logs,
@@ -26,6 +25,10 @@ public record ConsumerServices(
     public ConsumerServices forStream(QualifiedName name) {
         return Owned.part(name.name().value()) == null
                 ? this
-                : new ConsumerServices(logs, leaders, buffers, memory, traffic, clock.real());
+                : with(clock.real());
+    }
+
+    ConsumerServices with(StreamClock other) {
+        return new ConsumerServices(logs, leaders, buffers, memory, traffic, other);
     }
 }

@@ -43,7 +43,7 @@ final class GroupLimits {
     private final class Term {
         final SortedMap<LimitKey, LimitShare> shares = new TreeMap<>();
         final LimitExchange exchange =
-                new LimitExchange(partition, log, shares, leader::queueFlush);
+                new LimitExchange(partition, partition.clock(), log, shares, leader::queueFlush);
 
         /** The permits of open plans, whose records may take long to read. */
         final Map<ObjectId, Integer> planned = new TreeMap<>();

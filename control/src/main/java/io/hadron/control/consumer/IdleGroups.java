@@ -28,6 +28,6 @@ final class IdleGroups {
             }
         }
         long dueMs = controller.machine().nextDeadlineMs();
-        return dueMs == DormantMark.NEVER ? dueMs : dueMs + partition.clock().wallAheadMs();
+        return dueMs == DormantMark.NEVER ? dueMs : dueMs + controller.clock().wallAheadMs();
     }
 }

@@ -287,7 +287,7 @@ final class LeadingMachine {
         return clock.millis();
     }
 
-    /** The system's clock, for comparisons with the times of records. */
+    /** The cluster's time, for comparisons with the times of records. */
     long wallMs() {
         return clock.wallMs();
     }

@@ -1,6 +1,7 @@
 package io.hadron.control.limit;
 
 import io.hadron.control.log.ReplicaLog;
+import io.hadron.control.shard.DeadlineClock;
 import io.hadron.control.shard.MachineDeadline;
 import io.hadron.control.stream.ReadablePartition;
 import io.hadron.core.cluster.MetadataView;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LimitExchange {
     private final ReadablePartition partition;
+    private final DeadlineClock clock;
     private final ReplicaLog log;
     private final SortedMap<LimitKey, LimitShare> shares;
     private final SortedMap<LimitKey, LimitGranter> granters = new TreeMap<>();
@@ -43,13 +45,15 @@ public final class LimitExchange {
      */
     public LimitExchange(
             ReadablePartition partition,
+            DeadlineClock clock,
             ReplicaLog log,
             SortedMap<LimitKey, LimitShare> shares,
             Runnable queueTurn) {
         this.partition = partition;
+        this.clock = clock;
         this.log = log;
         this.shares = shares;
-        this.deadline = MachineDeadline.pacing(partition.shard(), partition.clock(), queueTurn);
+        this.deadline = MachineDeadline.pacing(partition.shard(), clock, queueTurn);
     }
 
     /** The caller must have a turn afterwards. */
@@ -231,6 +235,6 @@ public final class LimitExchange {
     }
 
     private long nowMs() {
-        return partition.clock().millis();
+        return clock.millis();
     }
 }

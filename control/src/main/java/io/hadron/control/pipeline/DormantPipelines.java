@@ -27,7 +27,7 @@ public record DormantPipelines(PipelineDriver driver, ReadablePartition partitio
             return 0;
         }
         long dueMs = term.idleUntilMs();
-        dueMs = dueMs == DormantMark.NEVER ? dueMs : dueMs + partition.clock().wallAheadMs();
+        dueMs = dueMs == DormantMark.NEVER ? dueMs : dueMs + driver.clock().wallAheadMs();
         for (SchemaObject.PipelineInfo info : PipelineTerm.defined(partition)) {
             PipelineView view = term.view().pipeline(info.id());
             if (view == null || view.isFollowing() || view.counts().running() > 0) {
@@ -65,7 +65,7 @@ public record DormantPipelines(PipelineDriver driver, ReadablePartition partitio
     }
 
     private PipelineFigures figures(PipelineView view) {
-        return PipelineWire.figures(view, partition.clock().millis())
+        return PipelineWire.figures(view, partition.clock().wallMs())
                 .setPartition(partition.place().index())
                 .setLagIsBound(PipelineBacklog.isBound(view, partition))
                 .setLag(PipelineBacklog.lag(view, partition))

@@ -1,6 +1,7 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.control.stream.ReadablePartition;
+import java.time.InstantSource;
 
 /**
  * Orders an event of one partition against the triggers of another. Partitions tell each other
@@ -12,12 +13,14 @@ final class InputTimes {
     private static final int DRIFT = 16;
 
     private final ReadablePartition partition;
+    private final InstantSource clock;
     private final EndTimes appended = new EndTimes();
     private final EndTimes readable = new EndTimes();
     private boolean watching;
 
-    InputTimes(ReadablePartition partition) {
+    InputTimes(ReadablePartition partition, InstantSource clock) {
         this.partition = partition;
+        this.clock = clock;
     }
 
     /** Called in each turn. */
@@ -58,7 +61,7 @@ final class InputTimes {
     }
 
     private long nowMs() {
-        return partition.clock().millis();
+        return clock.millis();
     }
 
     void close() {

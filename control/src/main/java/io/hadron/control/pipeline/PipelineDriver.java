@@ -5,6 +5,7 @@ import io.hadron.control.journal.LogMachine;
 import io.hadron.control.journal.StoredMachine;
 import io.hadron.control.stream.PartitionListener.Position;
 import io.hadron.control.stream.ReadablePartition;
+import io.hadron.control.stream.StreamClock;
 import io.hadron.core.machine.InvariantViolation;
 import io.hadron.core.model.NamingText;
 import io.hadron.core.model.ObjectId;
@@ -49,6 +50,10 @@ public final class PipelineDriver implements LogMachine {
     /** Returns null unless this replica leads and the partition has had a pipeline. */
     public @Nullable PipelineTerm term() {
         return term;
+    }
+
+    StreamClock clock() {
+        return services.clock();
     }
 
     @Override

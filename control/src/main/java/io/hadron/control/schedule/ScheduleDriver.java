@@ -112,7 +112,7 @@ public final class ScheduleDriver {
         long untilMs = times.next(appendedMs) - nowMs;
         if (untilMs > 0) {
             problem = "";
-            // While this node's clock is outvoted, jumps of the other clocks wake nobody.
+            // The timers cannot wait for a clock that runs at a pace of its own.
             boolean ownClock = Math.abs(nowMs - clock.wallMs()) < RETRY_MS;
             return ownClock ? untilMs : Math.min(untilMs, RETRY_MS);
         }

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 
 /**
  * The clock for partitions. {@link #millis} never jumps, and measures durations. {@link #wallMs}
- * follows the system's clock, and is for points in time that others write or read. Thread-safe.
+ * is the cluster's time, for points in time that others write or read. Thread-safe.
  */
 public interface StreamClock extends DeadlineClock {
     /**
@@ -15,24 +15,27 @@ public interface StreamClock extends DeadlineClock {
      */
     long keptFrom(long retentionMs);
 
-    /**
-     * How far the system's clock is ahead of {@link #millis}. Changes only when that clock jumps.
-     */
+    /** How far {@link #wallMs} is ahead of {@link #millis}. Changes only when it jumps. */
     default long wallAheadMs() {
         return 0;
     }
 
-    /** The system's clock, in milliseconds since 1970. */
+    /** The system's clock unless the other nodes outvote it, in milliseconds since 1970. */
     default long wallMs() {
         return millis() + wallAheadMs();
     }
 
-    /**
-     * The system's clock, corrected if most nodes disagree with it. Empty after a start or a jump,
-     * until another node has told its time.
-     */
+    /** As {@link #wallMs}, but empty after a start, until the node knows the cluster's time. */
     default OptionalLong agreedMs() {
         return OptionalLong.of(wallMs());
+    }
+
+    /**
+     * How far the time that several nodes have agreed on is ahead of {@link #millis}. Empty as
+     * {@link #agreedMs} is. It ignores the jumps of a single node, which nobody confirms.
+     */
+    default OptionalLong termAheadMs() {
+        return OptionalLong.of(0);
     }
 
     /** Returns the real time, if this clock is a virtual one. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * must wait for the commit; see {@link ConsumerStep}.
  *
  * <p><b>Time.</b> {@code nowMs} is in milliseconds since 1970. It must come from a clock that does
- * not jump while the driver lives: the wall clock at its start plus the monotonic time since. The
+ * not jump within a term: the cluster's time at its start plus the monotonic time since. The
  * machine's own time never goes back, not even behind the last time in its log. Back-offs can
  * therefore only become shorter if a new leader's clock is ahead of the old leader's. The delays of
  * publishers follow the wall clock: see {@link #wallAhead}.

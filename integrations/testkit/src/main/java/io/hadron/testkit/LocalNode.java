@@ -271,8 +271,8 @@ final class LocalNode implements AutoCloseable {
 
                     // Pauses and triggers of schedules take the virtual time.
                     @Override
-                    public OptionalLong clockErrorMs() {
-                        return OptionalLong.of(System.currentTimeMillis() - latestTimeMs());
+                    public OptionalLong scheduleTimeMs() {
+                        return OptionalLong.of(latestTimeMs());
                     }
 
                     @Override

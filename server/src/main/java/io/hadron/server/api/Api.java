@@ -26,6 +26,7 @@ import io.hadron.server.cluster.Membership;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.quota.Quotas;
 import io.hadron.server.topic.TopicRouter;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +116,11 @@ public final class Api {
     /** The audit trail of this node. Operations are recorded without a call. */
     public AuditQueue audit() {
         return handlers.audit;
+    }
+
+    /** The cluster's time. */
+    public InstantSource time() {
+        return handlers.sight.time();
     }
 
     /** Returns the status of the schedules that this node leads. Blocks. */

@@ -19,9 +19,9 @@ import java.util.function.Supplier;
  * share.
  */
 public final class AuthParts {
-    public final Clocks clocks = Clocks.SYSTEM;
+    public final Clocks clocks;
     public final HashQueue hashes = new HashQueue();
-    final SignedTokens signedTokens = new SignedTokens(clocks.wall());
+    final SignedTokens signedTokens;
     public final SecurityConfig config;
     final Predicate<String> offersTls;
     public final Supplier<AccessView> access;
@@ -30,6 +30,8 @@ public final class AuthParts {
     final TokenUses uses;
 
     AuthParts(ServerConfig config, Api.Node node, Supplier<MetadataView> metadata) {
+        this.clocks = new Clocks(node.cluster().time(), () -> System.nanoTime() / 1_000_000);
+        this.signedTokens = new SignedTokens(clocks.wall());
         this.config = config.security();
         this.offersTls = config::offersTls;
         this.access = () -> metadata.get().access();

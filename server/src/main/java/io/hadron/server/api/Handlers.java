@@ -37,7 +37,7 @@ final class Handlers {
     final Supplier<MetadataView> metadata;
     final FreshMetadata fresh;
     final ClusterSight sight;
-    final AuditQueue audit = new AuditQueue();
+    final AuditQueue audit;
     final DoorAudit door;
     final SystemStreamCreator system;
     final ProduceRequests produce;
@@ -80,6 +80,7 @@ final class Handlers {
         ControllerCommands commands = new ControllerCommands(node.sender());
         this.metadata = metadata;
         this.sight = node.cluster();
+        this.audit = new AuditQueue(sight.time());
         this.door = new DoorAudit(audit, metadata);
         this.fresh = new FreshMetadata(node.controller());
         this.system = new SystemStreamCreator(metadata, fresh, commands, watch);
@@ -87,7 +88,8 @@ final class Handlers {
         ProducerBatchChecks checks =
                 new ProducerBatchChecks(
                         config.limits(),
-                        node.cluster()::latestTimeMs,
+                        sight.time(),
+                        sight::latestTimeMs,
                         () -> metadata.get().featureLevel());
         this.produce = new ProduceRequests(lookup, checks, traffic);
         this.transact = new TransactionRequests(lookup, checks);
@@ -111,7 +113,8 @@ final class Handlers {
                         watch,
                         new PartitionAnswers(
                                 () -> metadata.get().without(node.cluster().missing()), partitions),
-                        groups);
+                        groups,
+                        sight.time());
         this.schedules = new ScheduleAnswers(node, metadata, partitions, virtualThreads);
         this.changes =
                 new ChangeAnswers(
@@ -123,7 +126,7 @@ final class Handlers {
                         commands,
                         fresh,
                         new CheckedSchemaChanges(),
-                        new ScheduleStartTime(sight::clockErrorMs));
+                        new ScheduleStartTime(sight::scheduleTimeMs));
         this.scheduleOrders =
                 new ScheduleOrders(commands, fresh, watch, changes.start(), schedules);
         this.producerIds = new ProducerIdAllocator(commands);

@@ -20,7 +20,7 @@ final class HealingStatus {
         Map<String, String> all = new TreeMap<>();
         Duration delay = cluster.healAfter(view);
         all.put("healAfter", delay.isZero() ? "off" : DurationText.format(delay));
-        if (view.healing().inMaintenance(System.currentTimeMillis())) {
+        if (view.healing().inMaintenance(cluster.time().millis())) {
             all.put(
                     "maintenanceUntil",
                     Instant.ofEpochMilli(view.healing().maintenanceUntilMs()).toString());

@@ -48,6 +48,6 @@ public record NodeParts(Api api, ServerConfig config, Api.Node node, ServingWait
     /** Answers as {@code GET} does, from the given view and without status. */
     public GetResponse documents(MetadataView view, GetRequest request, Guard guard)
             throws RequestFailure {
-        return SchemaAnswers.get(view, request, guard);
+        return api.handlers.schema.get(view, request, guard);
     }
 }

@@ -190,7 +190,7 @@ public final class PartitionWrites {
         MetadataView view = node.lookup.metadata().get();
         boolean held = RecordHolders.exist(view, view.stream(place.stream()));
         long retentionMs = retention == null || held ? 0 : retention.toMillis();
-        long nowMs = System.currentTimeMillis();
+        long nowMs = node.checks.nowMs();
         BatchReader records = BatchRecords.open(batch);
         while (records.next()) {
             ByteBuffer due = records.record().header(ReservedHeaders.DELIVER_AT);

@@ -48,6 +48,7 @@ import io.hadron.server.api.schema.PipelineStartCheck;
 import io.hadron.server.api.schema.RecordSizeCheck;
 import io.hadron.server.api.schema.SchemaRequestParser;
 import io.hadron.server.api.schema.SchemaWireCodec;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,18 +67,21 @@ final class SchemaAnswers {
     private final ServingWaiter serving;
     private final PartitionAnswers partitions;
     private final GroupAnswers groups;
+    private final InstantSource time;
 
     SchemaAnswers(
             Supplier<MetadataView> metadata,
             RecordSizeCheck sizes,
             ServingWaiter serving,
             PartitionAnswers partitions,
-            GroupAnswers groups) {
+            GroupAnswers groups,
+            InstantSource time) {
         this.metadata = metadata;
         this.sizes = sizes;
         this.serving = serving;
         this.partitions = partitions;
         this.groups = groups;
+        this.time = time;
     }
 
     MetadataView view() {
@@ -234,15 +238,15 @@ final class SchemaAnswers {
                 .toList();
     }
 
-    private static MetadataCommand.ApplyChangeSet command(ChangeSet changes) {
-        return MetadataCommand.ApplyChangeSet.of(changes, System.currentTimeMillis());
+    private MetadataCommand.ApplyChangeSet command(ChangeSet changes) {
+        return MetadataCommand.ApplyChangeSet.of(changes, time.millis());
     }
 
     GetResponse get(GetRequest request, Guard guard) {
         return get(metadata.get(), request, guard);
     }
 
-    static GetResponse get(MetadataView view, GetRequest request, Guard guard) {
+    GetResponse get(MetadataView view, GetRequest request, Guard guard) {
         GetResponse.Builder response = GetResponse.newBuilder();
 
         List<String> kinds = List.of(request.getKind().split(",", Kind.values().length));
@@ -324,9 +328,9 @@ final class SchemaAnswers {
      * Workers and the readers of their reports share the cluster's clock. Workers and redrives also
      * need its feature level, and may lack the right to view the cluster.
      */
-    private static String times(SchemaObject object, int level) {
+    private String times(SchemaObject object, int level) {
         if (Owned.SHARED.contains(object.ref().name())) {
-            return "{\"nowMs\":" + System.currentTimeMillis() + "}";
+            return "{\"nowMs\":" + time.millis() + "}";
         }
         if (object.ref().kind() == Kind.GROUP || object.ref().kind() == Kind.PIPELINE) {
             return "{\"featureLevel\":" + level + "}";
@@ -359,7 +363,7 @@ final class SchemaAnswers {
         };
     }
 
-    private static ObjectInfo info(SchemaObject object, int level) {
+    private ObjectInfo info(SchemaObject object, int level) {
         Managed managed = object.meta().managed();
         JsonText facts =
                 switch (object) {

@@ -57,9 +57,9 @@ public final class AuditQueue implements AuditSink {
 
     private record Queued(long place, AuditLine line) {}
 
-    public AuditQueue() {
+    public AuditQueue(InstantSource clock) {
         this(
-                InstantSource.system(),
+                clock,
                 System::nanoTime,
                 line -> LOG.warn("audit record outside _hadron/audit: {}", line.json()));
     }

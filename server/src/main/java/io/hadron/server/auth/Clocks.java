@@ -9,7 +9,4 @@ import java.util.function.LongSupplier;
  * @param wall may jump
  * @param steadyMs never jumps; only differences have a meaning
  */
-public record Clocks(InstantSource wall, LongSupplier steadyMs) {
-    public static final Clocks SYSTEM =
-            new Clocks(InstantSource.system(), () -> System.nanoTime() / 1_000_000);
-}
+public record Clocks(InstantSource wall, LongSupplier steadyMs) {}

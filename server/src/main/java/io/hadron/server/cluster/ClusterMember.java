@@ -31,7 +31,6 @@ public final class ClusterMember implements AutoCloseable {
     private static final long CHECK_MS = 500;
     private static final long COURIER_MS = 1_000;
     private static final long REPORT_MS = 1_000;
-    private static final long CLOCK_MS = 10_000;
 
     private final NodeId self;
     private final GroupTraffic groups;
@@ -40,7 +39,7 @@ public final class ClusterMember implements AutoCloseable {
     private final ScheduledExecutorService timer;
     private final PeerDispatch dispatch;
     private final IsolationWatch isolation = new IsolationWatch();
-    private final HealWatch healing = new HealWatch();
+    private final HealWatch healing;
     private final NodeCalls calls = new NodeCalls();
     private volatile @Nullable MemberParts parts;
     private NodeInfo[] nodes = {};
@@ -57,6 +56,7 @@ public final class ClusterMember implements AutoCloseable {
         this.couriers = couriers;
         this.clock = clock;
         this.timer = timer;
+        this.healing = new HealWatch(clock.clusterTime());
         this.dispatch = new PeerDispatch(groups, couriers, topics, clock, () -> parts);
     }
 
@@ -179,7 +179,7 @@ public final class ClusterMember implements AutoCloseable {
                 });
         every(CHECK_MS, leaders::tick);
         every(COURIER_MS, couriers.outgoing()::tick);
-        every(CLOCK_MS, () -> network.states().keySet().forEach(dispatch::tellTime));
+        every(REPORT_MS, () -> network.states().keySet().forEach(dispatch::tellTime));
         changed(controller.current());
     }
 

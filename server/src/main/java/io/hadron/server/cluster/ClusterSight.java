@@ -25,6 +25,7 @@ import io.hadron.proto.wire.TierStatusResponse;
 import io.hadron.server.config.HostPort;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -96,9 +97,14 @@ public interface ClusterSight {
         return List.of();
     }
 
-    /** How far this node's clock is ahead of the majority's. Empty if no majority is known. */
-    default OptionalLong clockErrorMs() {
-        return OptionalLong.of(0);
+    /** The cluster's time, which one wrong clock does not change. Never virtual. */
+    default InstantSource time() {
+        return InstantSource.system();
+    }
+
+    /** The time that schedules follow. Empty while one half of the clocks contradicts the other. */
+    default OptionalLong scheduleTimeMs() {
+        return OptionalLong.of(time().millis());
     }
 
     /** The latest time on the clocks of this node and the others. */

@@ -8,6 +8,7 @@ import io.hadron.core.cluster.placement.Usage;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -15,7 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /** This node's {@link Healer}, with its clocks. Any thread. */
 final class HealWatch {
+    private final InstantSource time;
     private Healer healer = new Healer(null);
+
+    HealWatch(InstantSource time) {
+        this.time = time;
+    }
 
     synchronized void configure(@Nullable Duration delay) {
         healer = new Healer(delay);
@@ -37,8 +43,8 @@ final class HealWatch {
         return healer.progress(view, node, usage, now());
     }
 
-    private static Healer.Now now() {
+    private Healer.Now now() {
         return new Healer.Now(
-                TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), System.currentTimeMillis());
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), time.millis());
     }
 }

@@ -33,6 +33,7 @@ import io.hadron.server.config.HostPort;
 import io.hadron.server.network.NodePorts;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -119,8 +120,13 @@ final class MemberSight implements ClusterSight {
     }
 
     @Override
-    public OptionalLong clockErrorMs() {
-        return clock.errorMs();
+    public InstantSource time() {
+        return clock.clusterTime();
+    }
+
+    @Override
+    public OptionalLong scheduleTimeMs() {
+        return clock.scheduleTimeMs();
     }
 
     @Override

@@ -3,7 +3,9 @@ package io.hadron.server.cluster;
 import io.hadron.control.shard.MachineDeadline;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.partition.ClusterTime;
 import io.hadron.core.partition.RetentionTime;
+import io.hadron.proto.wire.peer.ClockReading;
 import io.hadron.storage.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,25 +14,26 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's clock. {@link #millis} never jumps: it is the wall time at the start of the process,
- * plus the steady time since. {@link #wallMs} is the system's clock, which jumps when it is set or
- * the machine wakes from a suspend. The age of records follows {@link RetentionTime}, whose state
- * is kept in the file {@code clock}. Any thread.
+ * This node's clock. {@link #millis} never jumps: it is the system's clock at the start of the
+ * process, plus the steady time since. {@link #wallMs} follows {@link ClusterTime}, and the age of
+ * records follows {@link RetentionTime}. The file {@code clock} keeps their state. Any thread.
  */
 public final class NodeClock implements StreamClock {
     private static final Logger LOG = LoggerFactory.getLogger(NodeClock.class);
@@ -48,45 +51,58 @@ public final class NodeClock implements StreamClock {
     /** Difference from the other nodes' clocks above which the log warns. */
     private static final long APART_MS = 5 * 60_000;
 
-    /** Smaller differences from the other clocks may be delays of their messages. */
-    private static final long AGREED_MS = 2_000;
+    /** Two clocks that differ by this much cannot give a schedule its start. */
+    private static final long TIE_MS = 10_000;
 
-    /** Smaller differences from the other clocks do not move the start of a schedule. */
-    private static final long ERROR_MS = 10_000;
+    /** A start waits this long for clocks that agree. */
+    private static final long PATIENCE_MS = 5_000;
+
+    /**
+     * The result of the last look at the clocks, for readers that take no lock.
+     *
+     * @param systemMs the system's clock at that look
+     * @param aheadMs how far the cluster's time is ahead of the steady clock
+     */
+    private record Verdict(long systemMs, long aheadMs, boolean outvoted, boolean settled) {}
 
     private final Path file;
-    private final LongSupplier wallMs;
+    private final LongSupplier systemMs;
     private final LongSupplier steadyMs;
-    private final BooleanSupplier hasPeers;
+    private final IntSupplier members;
     private final long aheadOfSteadyMs;
     private final RetentionTime time;
+    private final ClusterTime agreed;
+    private final CountDownLatch settled = new CountDownLatch(1);
     private final ReentrantLock saving = new ReentrantLock();
+    private volatile Verdict verdict;
     private volatile long wallAheadMs;
+    private volatile long termAheadMs;
     private volatile long skippedMs;
     private volatile @Nullable Map<MachineDeadline, Long> deadlines;
     private long watchedAheadMs;
     private boolean saidApart;
 
-    /** Set when {@link #agreedMs} has returned this node's own time, so that timers rely on it. */
-    private boolean trusted;
+    /** The content of the file; {@code lastMs} is 0 without one. */
+    private record Saved(long lastMs, List<RetentionTime.Gap> gaps) {}
 
     /**
      * Continues with the state that the last process has left in the node's directory.
      *
-     * @param wallMs the system's clock
      * @param steadyMs a monotonic clock
-     * @param hasPeers whether another node can be expected to tell its time
+     * @param members the number of nodes; 1 if no other can be expected to tell its time
      */
-    public NodeClock(
-            Path data, LongSupplier wallMs, LongSupplier steadyMs, BooleanSupplier hasPeers) {
+    public NodeClock(Path data, LongSupplier systemMs, LongSupplier steadyMs, IntSupplier members) {
         this.file = data.resolve(FILE);
-        this.wallMs = wallMs;
+        this.systemMs = systemMs;
         this.steadyMs = steadyMs;
-        this.hasPeers = hasPeers;
-        long now = wallMs.getAsLong();
+        this.members = members;
+        long now = systemMs.getAsLong();
         long steady = steadyMs.getAsLong();
+        Saved saved = load(file);
         this.aheadOfSteadyMs = now - steady;
-        this.time = load(now, steady);
+        this.time = new RetentionTime(saved.lastMs == 0 ? now : saved.lastMs, saved.gaps, steady);
+        this.agreed = new ClusterTime(saved.lastMs, now, steady);
+        this.verdict = new Verdict(now, agreed.aheadMs(), agreed.errorMs() != 0, false);
         long skipped = time.sees(now, steady);
         if (skipped > 0) {
             LOG.info(
@@ -99,20 +115,20 @@ public final class NodeClock implements StreamClock {
     /**
      * Starts the clock of the node with this directory, and saves it from now on.
      *
-     * @param jumped runs after each jump of the system's clock, and when the other nodes outvote it
+     * @param jumped runs after each jump of the cluster's time
      */
     public static NodeClock start(
-            Path data, ScheduledExecutorService timer, BooleanSupplier hasPeers, Runnable jumped) {
+            Path data, ScheduledExecutorService timer, IntSupplier members, Runnable jumped) {
         NodeClock clock =
                 new NodeClock(
                         data,
                         System::currentTimeMillis,
                         () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
-                        hasPeers);
+                        members);
         // Not on the timer's thread: a sync may take long.
         timer.scheduleWithFixedDelay(
                 () -> Thread.ofPlatform().name("clock-file").daemon(true).start(clock::tick),
-                0,
+                SAVE_MS,
                 SAVE_MS,
                 TimeUnit.MILLISECONDS);
         timer.scheduleWithFixedDelay(
@@ -120,40 +136,37 @@ public final class NodeClock implements StreamClock {
         return clock;
     }
 
-    /**
-     * Reports a jump of the system's clock or of the agreed time since the last call. One thread at
-     * a time.
-     */
+    /** Waits until the node knows the cluster's time. It must be able to reach the others. */
+    public void awaitAgreement() throws InterruptedException {
+        boolean _ = members.getAsInt() == 1 || settled.await(PATIENCE_MS, TimeUnit.MILLISECONDS);
+        synchronized (this) {
+            agreed.settle(members.getAsInt());
+            look();
+        }
+        tick();
+    }
+
+    /** Reports a jump of the cluster's time since the last call. One thread at a time. */
     void watch(Runnable jumped) {
+        compare();
         long jumpMs = wallAheadMs() - watchedAheadMs;
-        if (Math.abs(jumpMs) < JUMP_MS) {
-            if (losesTrust()) {
-                jumped.run();
-            }
+        if (Math.abs(jumpMs) < JUMP_MS || !verdict.settled) {
             return;
         }
         watchedAheadMs += jumpMs;
         LOG.warn(
-                "the system's clock has jumped {} by {}: it was set, or the machine was suspended."
-                        + " Delayed messages follow the new time; time limits and back-offs keep their length",
+                "the time has jumped {} by {}: clocks were set or outvoted, or the machine was suspended."
+                        + " Delays and waits follow the new time; time limits and back-offs keep their length",
                 jumpMs > 0 ? "ahead" : "back",
                 Duration.ofMillis(Math.abs(jumpMs)));
         jumped.run();
-    }
-
-    private synchronized boolean losesTrust() {
-        if (!trusted || Math.abs(time.aheadMs()) < AGREED_MS || !hasPeers.getAsBoolean()) {
-            return false;
-        }
-        trusted = false;
-        return true;
     }
 
     @Override
     public long wallAheadMs() {
         long known = wallAheadMs;
         long before = realMillis();
-        long wall = wallMs.getAsLong();
+        long wall = realWallMs();
         if (Math.abs(wall - before - known) <= NOISE_MS) {
             return known;
         }
@@ -166,7 +179,7 @@ public final class NodeClock implements StreamClock {
         return known;
     }
 
-    private RetentionTime load(long now, long steady) {
+    private static Saved load(Path file) {
         try {
             List<String> lines = Files.readAllLines(file);
             List<RetentionTime.Gap> gaps = new ArrayList<>();
@@ -176,19 +189,19 @@ public final class NodeClock implements StreamClock {
                         new RetentionTime.Gap(
                                 Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])));
             }
-            return new RetentionTime(Long.parseLong(lines.getFirst()), gaps, steady);
+            return new Saved(Long.parseLong(lines.getFirst()), gaps);
         } catch (NoSuchFileException e) {
             LOG.debug("there is no saved clock yet");
         } catch (IOException | RuntimeException e) {
             LOG.warn("{} cannot be read, so the system's clock is trusted: {}", file, e.toString());
         }
-        return new RetentionTime(now, List.of(), steady);
+        return new Saved(0, List.of());
     }
 
-    /** Saves the time for the next process, and compares the nodes' clocks. */
+    /** Saves the cluster's time for the next process. */
     void tick() {
-        if (!saving.tryLock()) {
-            return; // the disk hangs
+        if (!verdict.settled || !saving.tryLock()) {
+            return; // the time is a guess, or the disk hangs
         }
         try {
             save();
@@ -204,7 +217,6 @@ public final class NodeClock implements StreamClock {
             for (RetentionTime.Gap gap : time.gaps()) {
                 text.append(gap.fromMs()).append(' ').append(gap.toMs()).append('\n');
             }
-            compare();
         }
         try {
             DurableFile.replace(file, text.toString().getBytes(StandardCharsets.US_ASCII));
@@ -213,15 +225,13 @@ public final class NodeClock implements StreamClock {
         }
     }
 
-    private void compare() {
-        if (time.isAlone()) {
-            return;
-        }
-        long ahead = time.aheadMs();
+    private synchronized void compare() {
+        look();
+        long ahead = agreed.isSettled() ? agreed.errorMs() : 0;
         boolean apart = Math.abs(ahead) >= APART_MS;
         if (apart && !saidApart) {
             LOG.warn(
-                    "this node's clock is {} {} the clocks of the other nodes, which decide on the age of records."
+                    "this node's clock is {} {} the cluster's time, and is ignored."
                             + " Correct it, and check the time service of this machine",
                     Duration.ofMillis(Math.abs(ahead)),
                     ahead > 0 ? "ahead of" : "behind");
@@ -231,26 +241,81 @@ public final class NodeClock implements StreamClock {
         saidApart = apart;
     }
 
-    private long look() {
-        long now = wallMs.getAsLong();
-        long skipped = time.sees(now, steadyMs.getAsLong());
+    /** Reads the clocks, and returns the cluster's time. */
+    private synchronized long look() {
+        long now = systemMs.getAsLong();
+        long steady = steadyMs.getAsLong();
+        long skipped = time.sees(now, steady);
         if (skipped > 0) {
             LOG.warn(
                     "the clock of this node has jumped ahead by {}; records do not age by that time while no"
                             + " other node confirms it",
                     Duration.ofMillis(skipped));
         }
-        return now;
+        int nodes = members.getAsInt();
+        agreed.sees(now, steady, nodes);
+        long aheadMs = agreed.aheadMs() - aheadOfSteadyMs;
+        if (nodes > 1 && agreed.isSettled() && Math.abs(aheadMs - termAheadMs) >= JUMP_MS) {
+            termAheadMs = aheadMs;
+        }
+        verdict = new Verdict(now, agreed.aheadMs(), agreed.errorMs() != 0, agreed.isSettled());
+        if (agreed.isSettled()) {
+            settled.countDown();
+        }
+        return steady + agreed.aheadMs();
     }
 
-    /** Takes the present time of another node's clock. */
-    synchronized void heard(NodeId node, long otherMs) {
-        time.heard(node, otherMs, steadyMs.getAsLong());
+    /** Returns the message with which other nodes compare their clocks. */
+    synchronized ClockReading reading() {
+        long agreedMs = look();
+        return ClockReading.newBuilder()
+                .setUnixMs(verdict.systemMs)
+                .setAgreedMs(agreed.isSettled() ? agreedMs : 0)
+                .build();
+    }
+
+    synchronized void heard(NodeId node, ClockReading reading) {
+        look();
+        long steady = steadyMs.getAsLong();
+        time.heard(node, reading.getUnixMs(), steady);
+        agreed.heard(node, reading.getUnixMs(), reading.getAgreedMs(), steady);
+        look();
+    }
+
+    synchronized void lost(NodeId node) {
+        agreed.lost(node);
     }
 
     @Override
     public long wallMs() {
-        return wallMs.getAsLong() + skippedMs;
+        return realWallMs() + skippedMs;
+    }
+
+    /** Reads one clock and takes no lock, unless the system's clock has jumped. */
+    private long realWallMs() {
+        Verdict last = verdict;
+        if (last.outvoted) {
+            return steadyMs.getAsLong() + last.aheadMs;
+        }
+        long now = systemMs.getAsLong();
+        return now >= last.systemMs && now - last.systemMs < ClusterTime.TOLERANCE_MS
+                ? now
+                : look();
+    }
+
+    /** Returns the cluster's time, without the virtual time that was skipped. */
+    public InstantSource clusterTime() {
+        return new InstantSource() {
+            @Override
+            public long millis() {
+                return realWallMs();
+            }
+
+            @Override
+            public Instant instant() {
+                return Instant.ofEpochMilli(realWallMs());
+            }
+        };
     }
 
     @Override
@@ -260,30 +325,19 @@ public final class NodeClock implements StreamClock {
     }
 
     @Override
-    public synchronized OptionalLong agreedMs() {
-        long now = look() + skippedMs;
-        boolean peers = hasPeers.getAsBoolean();
-        if (peers && time.isAlone()) {
-            return OptionalLong.empty();
-        }
-        long ahead = time.aheadMs();
-        if (peers && Math.abs(ahead) >= AGREED_MS) {
-            return OptionalLong.of(now - ahead);
-        }
-        trusted = true;
-        return OptionalLong.of(now);
+    public OptionalLong agreedMs() {
+        return verdict.settled ? OptionalLong.of(wallMs()) : OptionalLong.empty();
     }
 
-    /** See {@link ClusterSight#clockErrorMs}. */
-    synchronized OptionalLong errorMs() {
-        if (!hasPeers.getAsBoolean()) {
-            return OptionalLong.of(-skippedMs);
-        }
+    @Override
+    public OptionalLong termAheadMs() {
+        return verdict.settled ? OptionalLong.of(termAheadMs) : OptionalLong.empty();
+    }
+
+    /** See {@link ClusterSight#scheduleTimeMs}. */
+    synchronized OptionalLong scheduleTimeMs() {
         look();
-        long ahead = time.aheadMs();
-        return time.isAlone() || time.tieMs() >= ERROR_MS
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.abs(ahead) < ERROR_MS ? 0 : ahead);
+        return members.getAsInt() > 1 && time.tieMs() >= TIE_MS ? OptionalLong.empty() : agreedMs();
     }
 
     /** The latest time on the clocks of this node and the others. */

@@ -50,6 +50,7 @@ final class PeerDispatch implements PeerEvents {
 
     @Override
     public void up(NodeId node, long session) {
+        tellTime(node); // first, so that a starting node has the time before it serves
         groups.peerChanged(node, true);
         topics.peerChanged(node, true);
         MemberParts known = parts.get();
@@ -57,13 +58,13 @@ final class PeerDispatch implements PeerEvents {
             known.stopped().up(node);
             known.reports().up(node);
         }
-        tellTime(node);
         see(node, session, Link.UP);
     }
 
     @Override
     public void down(NodeId node) {
         groups.peerChanged(node, false);
+        clock.lost(node);
         couriers.down(node);
         topics.peerChanged(node, false);
         MemberParts known = parts.get();
@@ -105,7 +106,7 @@ final class PeerDispatch implements PeerEvents {
             case PARTITION_SIZES -> sizes.accept(message.getPartitionSizes().getBytesMap());
             case LOST_CONTROLLER ->
                     known.reports().contact().heard(from, message.getLostController());
-            case CLOCK_READING -> clock.heard(from, message.getClockReading().getUnixMs());
+            case CLOCK_READING -> clock.heard(from, message.getClockReading());
             case STATE_PARTS -> {
                 StateParts here = message.getStateParts();
                 groups.confirmed(from, here.getGroup(), here.getCopy(), here.getParts());
@@ -131,7 +132,7 @@ final class PeerDispatch implements PeerEvents {
     void tellTime(NodeId node) {
         MemberParts known = parts.get();
         if (known != null) {
-            ClockReading reading = ClockReading.newBuilder().setUnixMs(clock.wallMs()).build();
+            ClockReading reading = clock.reading();
             known.network().send(node, NodeMessage.newBuilder().setClockReading(reading).build());
         }
     }

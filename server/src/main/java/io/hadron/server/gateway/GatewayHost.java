@@ -38,6 +38,9 @@ public interface GatewayHost {
      */
     boolean sampleOften();
 
+    /** The time of the records that the gateway publishes: the cluster's, or the virtual one. */
+    InstantSource clock();
+
     /** Returns null unless the node runs on virtual time. */
     @Nullable SkippingClock virtualTime();
 

@@ -122,6 +122,7 @@ public final class HadronNode implements AutoCloseable {
         long session = register(identity, store, groups, peers);
         watchDiskQuotas(identity, store, groups);
         joinOtherNodes(store, session, groups, peers);
+        groups.clock().awaitAgreement();
         access.watchAdminToken(identity.self(), controller);
         awaitPartitions(identity, groups, gate);
         var writers = parts.add(groups.writeSystemStreams(api, metrics, config.security().mode()));

@@ -30,7 +30,6 @@ import io.hadron.server.system.SystemWriters;
 import io.hadron.server.topic.TopicPeers;
 import io.hadron.server.topic.TopicRouter;
 import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -67,7 +66,7 @@ record HostedGroups(
                 NodeClock.start(
                         config.node().data(),
                         storage.timer(),
-                        () -> hasPeers(self, controller),
+                        () -> members(self, controller),
                         partitions::clockJumped);
         metrics.gauge(
                 "hadron.clock.ahead.seconds",
@@ -100,7 +99,7 @@ record HostedGroups(
                                         storage.timer()
                                                 .schedule(action, delayMs, TimeUnit.MILLISECONDS)),
                         new NodeGroups.Logs(
-                                host(self, controller),
+                                host(self, controller, clock),
                                 reader,
                                 peers,
                                 storage.catchUpReads(),
@@ -204,21 +203,29 @@ record HostedGroups(
                 .sum();
     }
 
-    /** When a whole cluster starts, the nodes of its majority may still be listed as down. */
-    private static boolean hasPeers(NodeId self, ControllerLink controller) {
+    /**
+     * Counts the clocks. One of two nodes goes on alone, but a larger cluster needs its majority,
+     * whose nodes may still be listed as down when all start.
+     */
+    private static int members(NodeId self, ControllerLink controller) {
+        if (controller.orNull() == null) {
+            return 1;
+        }
         var nodes = controller.metadata().nodes();
         return nodes.size() > 2
-                || nodes.stream().anyMatch(node -> node.isUp() && !node.id().equals(self));
+                        || nodes.stream().anyMatch(node -> node.isUp() && !node.id().equals(self))
+                ? nodes.size()
+                : 1;
     }
 
     /** This process, for the logs of its groups. */
-    private static LogHost host(NodeId self, ControllerLink controller) {
+    private static LogHost host(NodeId self, ControllerLink controller, NodeClock clock) {
         // Origins must differ between machines that start from the same image at the same time.
         SecureRandom random = new SecureRandom();
         return new LogHost(
                 self,
                 () -> controller.metadata().featureLevel(),
-                InstantSource.system(),
+                clock.clusterTime(),
                 () -> random.nextLong(1, Long.MAX_VALUE),
                 LogSizes.ofHeap(Runtime.getRuntime().maxMemory()),
                 LogTap.NONE);

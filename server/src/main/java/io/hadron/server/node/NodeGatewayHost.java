@@ -11,6 +11,7 @@ import io.hadron.server.gateway.IssuerLogins;
 import io.hadron.server.gateway.MemoryBudget;
 import io.hadron.server.oidc.CodeFlow;
 import io.hadron.server.system.SystemWriters;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,11 @@ record NodeGatewayHost(
     public IssuerLogins issuers() {
         return new CodeFlow(
                 this::loginIssuers, config.admin().clientSecret(), config.admin().clientIssuer());
+    }
+
+    @Override
+    public InstantSource clock() {
+        return virtualTime == null ? api.time() : virtualTime;
     }
 
     @Override

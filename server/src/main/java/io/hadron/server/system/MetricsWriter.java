@@ -3,6 +3,7 @@ package io.hadron.server.system;
 import io.hadron.core.model.JsonText;
 import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.metrics.NodeFigures;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -25,6 +26,7 @@ final class MetricsWriter implements WriterLoop.Round {
     private final Supplier<NodeFigures> figures;
     private final NodeProducer producer;
     private final RecordSource source;
+    private final InstantSource time;
     private final LongSupplier nanoTime;
     private long sampledNanos;
     private long samples;
@@ -35,10 +37,12 @@ final class MetricsWriter implements WriterLoop.Round {
             Supplier<NodeFigures> figures,
             NodeProducer producer,
             RecordSource source,
+            InstantSource time,
             LongSupplier nanoTime) {
         this.figures = figures;
         this.producer = producer;
         this.source = source;
+        this.time = time;
         this.nanoTime = nanoTime;
         this.sampledNanos = nanoTime.getAsLong();
         this.hurriedUntilNanos = sampledNanos;
@@ -57,7 +61,7 @@ final class MetricsWriter implements WriterLoop.Round {
     public long run() throws RequestFailure, InterruptedException {
         long intervalMs = sinceSampleMs();
         if (unwritten == null && (samples == 0 || intervalMs >= periodMs())) {
-            long timeMs = System.currentTimeMillis();
+            long timeMs = time.millis();
             JsonText data = sampler.sample(figures.get(), timeMs, Math.max(1, intervalMs));
             sampledNanos += TimeUnit.MILLISECONDS.toNanos(intervalMs);
             unwritten =

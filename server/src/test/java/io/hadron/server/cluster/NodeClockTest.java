@@ -3,6 +3,7 @@ package io.hadron.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.model.NodeId;
+import io.hadron.proto.wire.peer.ClockReading;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,10 +21,20 @@ class NodeClockTest {
     private long wall = 20_000 * DAY;
     private long steady = 5;
     private long pauseMs;
-    private boolean peers = true;
+    private int members = 1;
 
     private NodeClock start() {
-        return new NodeClock(data, () -> wall, () -> steady, () -> peers);
+        return new NodeClock(data, () -> wall, () -> steady, () -> members);
+    }
+
+    private NodeClock single() throws InterruptedException {
+        NodeClock clock = start();
+        clock.awaitAgreement();
+        return clock;
+    }
+
+    private static void tell(NodeClock clock, int node, long clockMs) {
+        clock.heard(new NodeId(node), ClockReading.newBuilder().setUnixMs(clockMs).build());
     }
 
     private void pass(long ms) {
@@ -32,8 +43,8 @@ class NodeClockTest {
     }
 
     @Test
-    void aJumpInEitherDirectionIsFollowedAndReportedOnce() {
-        NodeClock clock = start();
+    void aSingleNodeFollowsAJumpInEitherDirectionAndReportsItOnce() throws InterruptedException {
+        NodeClock clock = single();
         List<Long> reports = new ArrayList<>();
         for (long jump : new long[] {0, -2 * HOUR, 0, 5 * HOUR, 0}) {
             pass(1_000);
@@ -42,48 +53,47 @@ class NodeClockTest {
             clock.watch(() -> reports.add(clock.wallAheadMs()));
         }
         assertThat(reports).containsExactly(-2 * HOUR, 3 * HOUR);
+        assertThat(clock.termAheadMs()).as("time limits keep their length").hasValue(0);
     }
 
     @Test
-    void theOtherNodesOutvoteAWrongClock() {
+    void aJumpOfOneClockShowsInNoReading() {
+        members = 3;
         NodeClock clock = start();
-        clock.heard(new NodeId(2), wall - 30);
-        assertThat(clock.agreedMs()).hasValue(wall);
+        tell(clock, 2, wall - 30);
         long right = wall;
-        for (long error : new long[] {DAY, -DAY}) {
+        for (long error : new long[] {40 * DAY, -40 * DAY, 0}) {
             wall = right + error;
-            assertThat(clock.agreedMs()).isEmpty();
-            clock.heard(new NodeId(2), right);
-            clock.heard(new NodeId(3), right);
-            assertThat(clock.agreedMs()).hasValue(right);
+            assertThat(clock.wallMs()).isEqualTo(right);
+            assertThat(clock.clusterTime().millis()).isEqualTo(right);
+            assertThat(clock.wallAheadMs()).isZero();
+            assertThat(clock.reading().getAgreedMs()).isEqualTo(right);
         }
     }
 
     @Test
     void aMemberDoesNotTrustTheClockThatItStartsWith() {
+        members = 3;
         NodeClock clock = start();
-        assertThat(clock.agreedMs()).isEmpty();
-        assertThat(clock.errorMs()).isEmpty();
+        tell(clock, 2, wall - DAY);
+        assertThat(clock.agreedMs()).as("one clock against one").isEmpty();
+        assertThat(clock.termAheadMs()).isEmpty();
+        assertThat(clock.scheduleTimeMs()).isEmpty();
 
-        clock.heard(new NodeId(2), wall - DAY);
+        tell(clock, 3, wall - DAY);
         assertThat(clock.agreedMs()).hasValue(wall - DAY);
-        assertThat(clock.errorMs()).as("one clock against one").isEmpty();
-        clock.heard(new NodeId(3), wall - DAY);
-        assertThat(clock.errorMs()).hasValue(DAY);
-
-        peers = false;
-        assertThat(clock.agreedMs()).as("removed nodes have no vote").hasValue(wall);
-        assertThat(clock.errorMs()).hasValue(0);
+        assertThat(clock.termAheadMs()).hasValue(-DAY);
+        assertThat(clock.scheduleTimeMs()).hasValue(wall - DAY);
     }
 
     @Test
-    void timersAreSetAnewWhenASlowClockIsOutvoted() {
-        NodeClock clock = start();
+    void timersAreSetAnewWhenASlowClockIsOutvoted() throws InterruptedException {
+        NodeClock clock = single();
+        members = 3;
         List<Long> woken = new ArrayList<>();
         for (int node : new int[] {2, 3, 2}) {
-            clock.heard(new NodeId(node), wall + DAY);
-            long agreed = clock.agreedMs().orElseThrow();
-            clock.watch(() -> woken.add(agreed));
+            tell(clock, node, wall + DAY);
+            clock.watch(() -> woken.add(clock.wallMs()));
         }
         assertThat(woken).containsExactly(wall + DAY);
     }
@@ -98,7 +108,7 @@ class NodeClockTest {
                             return wall;
                         },
                         () -> steady,
-                        () -> peers);
+                        () -> members);
         pauseMs = 5_000;
         assertThat(clock.wallAheadMs()).isZero();
     }
@@ -113,12 +123,12 @@ class NodeClockTest {
     }
 
     @Test
-    void everyLaterProcessKnowsWhatWasSkipped() {
+    void everyLaterProcessKnowsWhatWasSkipped() throws InterruptedException {
         long known = wall;
-        start().tick();
+        single().tick();
         wall += 3 * DAY;
         for (int process = 0; process < 3; process++) {
-            NodeClock clock = start();
+            NodeClock clock = single();
             assertThat(clock.keptFrom(DAY)).isEqualTo(known + process * HOUR - DAY);
             pass(HOUR);
             clock.tick();
@@ -136,8 +146,8 @@ class NodeClockTest {
     @Test
     void othersAreBelieved() {
         NodeClock clock = start();
-        clock.heard(new NodeId(2), wall - 3 * DAY);
-        clock.heard(new NodeId(3), wall - 3 * DAY);
+        tell(clock, 2, wall - 3 * DAY);
+        tell(clock, 3, wall - 3 * DAY);
         assertThat(clock.keptFrom(DAY)).isEqualTo(wall - 4 * DAY);
         assertThat(clock.aheadSeconds()).isEqualTo(3 * 86_400.0);
         clock.tick();

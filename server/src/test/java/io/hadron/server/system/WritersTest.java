@@ -22,6 +22,7 @@ import io.hadron.server.metrics.NodeFigures.Row;
 import io.hadron.server.network.PooledBuffers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -133,7 +134,7 @@ class WritersTest {
 
     @Test
     void everyTenSecondsASampleHasTheGrowthOfTheBusiest() throws Exception {
-        MetricsWriter metrics = new MetricsWriter(this::figures, producer, SOURCE, () -> nanos);
+        MetricsWriter metrics = new MetricsWriter(this::figures, producer, SOURCE, InstantSource.system(), () -> nanos);
         records = 5;
         assertThat(metrics.run()).isEqualTo(10_000);
         nanos = 9_000_000_000L;
@@ -157,7 +158,7 @@ class WritersTest {
 
     @Test
     void aWatchedNodeSamplesEveryTwoSecondsForAWhile() throws Exception {
-        MetricsWriter metrics = new MetricsWriter(this::figures, producer, SOURCE, () -> nanos);
+        MetricsWriter metrics = new MetricsWriter(this::figures, producer, SOURCE, InstantSource.system(), () -> nanos);
         metrics.run();
         metrics.hurry();
         nanos = 2_000_000_000L;

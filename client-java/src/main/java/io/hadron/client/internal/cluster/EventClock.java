@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The clock for the timestamps and delays of a client's events. It is the machine's clock, unless
- * the broker runs in this process on virtual time. Thread-safe.
+ * the broker runs in this process: its time may be virtual, or that of its cluster. Thread-safe.
  */
 public final class EventClock {
     private static final EventClock SYSTEM = new EventClock(null);

@@ -71,7 +71,7 @@ public final class Lane {
         this.options = options;
         this.connector = connector;
         this.notices = new Notices(options.notices());
-        this.clock = EventClock.of(options.addresses(), connector.virtualTime());
+        this.clock = EventClock.of(options.addresses(), connector.nodeClock());
         this.random = new SplittableRandom(seed);
         this.links = new NodeLinks(loop, connector, options.addresses());
         this.requestTimeout = options.requestTimeout();

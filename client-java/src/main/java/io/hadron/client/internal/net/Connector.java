@@ -92,9 +92,9 @@ public final class Connector {
         return relay != null;
     }
 
-    /** Returns null unless the client runs inside a node on virtual time. */
-    public @Nullable InstantSource virtualTime() {
-        return relay == null ? null : relay.virtualTime();
+    /** Returns null unless the client runs inside a node. */
+    public @Nullable InstantSource nodeClock() {
+        return relay == null ? null : relay.clock();
     }
 
     public Slowdowns slowdowns() {

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tls null = plain connections
  * @param voucher the node's word for the caller's address; empty for the node's own client
- * @param virtualTime null unless the node runs on virtual time
+ * @param clock gives events their time; null = the machine's clock
  */
 public record Relay(
         NodeRoutes routes,
         @Nullable PinnedTls tls,
         String voucher,
-        @Nullable InstantSource virtualTime) {
+        @Nullable InstantSource clock) {
     Hello nameIn(Hello hello) {
         Hello.Builder relayed = hello.toBuilder().setVoucher(voucher);
         if (tls != null && !voucher.isEmpty() && hello.getToken().isEmpty()) {

@@ -31,7 +31,7 @@ final class ClusterClients implements AutoCloseable {
 
     private final BrokerPorts brokers;
     private final String url;
-    private final @Nullable InstantSource virtualTime;
+    private final InstantSource clock;
     private final NodeRoutes routes = new NodeRoutes(this::lookUp);
     private final Map<String, CompletableFuture<List<NodeAddress>>> lookups =
             new ConcurrentHashMap<>();
@@ -45,7 +45,7 @@ final class ClusterClients implements AutoCloseable {
 
     ClusterClients(GatewayHost host) {
         this.brokers = host.brokers();
-        this.virtualTime = host.virtualTime();
+        this.clock = host.clock();
         this.url = NodeRoutes.standIn(Integer.toString(host.node())).toString();
         BrokerPorts.Keys keys = brokers.keys();
         this.tls =
@@ -74,7 +74,7 @@ final class ClusterClients implements AutoCloseable {
                         // Callers learn of troubles from their answers, and must not fill the log.
                         .onNotice(notice -> LOG.debug("{}", notice))
                         .options();
-        return loops.open(options, new Relay(routes, tls, voucher, virtualTime));
+        return loops.open(options, new Relay(routes, tls, voucher, clock));
     }
 
     /** All clients look for a lost node at once, so they share one lookup. */

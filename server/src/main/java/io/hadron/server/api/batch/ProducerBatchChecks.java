@@ -29,6 +29,7 @@ import io.hadron.proto.wire.Failure;
 import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.config.LimitsConfig;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntSupplier;
@@ -78,6 +79,7 @@ public final class ProducerBatchChecks {
     }
 
     private final LimitsConfig node;
+    private final InstantSource time;
     private final LongSupplier latestMs;
     private final IntSupplier featureLevel;
     private final ThreadLocal<Tools> tools = ThreadLocal.withInitial(Tools::new);
@@ -87,9 +89,11 @@ public final class ProducerBatchChecks {
      *
      * @param latestMs the latest time on the clocks of all nodes
      */
-    public ProducerBatchChecks(LimitsConfig node, LongSupplier latestMs, IntSupplier featureLevel) {
+    public ProducerBatchChecks(
+            LimitsConfig node, InstantSource time, LongSupplier latestMs, IntSupplier featureLevel) {
         this.featureLevel = featureLevel;
         this.node = node;
+        this.time = time;
         this.latestMs = latestMs;
     }
 
@@ -294,14 +298,18 @@ public final class ProducerBatchChecks {
         }
     }
 
+    public long nowMs() {
+        return time.millis();
+    }
+
     public TimestampWindow window(Timestamps times) {
-        return new TimestampWindow(times, System.currentTimeMillis(), latestMs.getAsLong());
+        return new TimestampWindow(times, nowMs(), latestMs.getAsLong());
     }
 
     private void checkTimes(long oldestMs, long newestMs, Timestamps times, BatchOrigin origin)
             throws RequestFailure {
-        // The other nodes' clocks cost a lock, so this node's clock is asked first.
-        long nowMs = System.currentTimeMillis();
+        // The other nodes' clocks cost a lock, so the cluster's time is asked first.
+        long nowMs = nowMs();
         TimestampWindow own = new TimestampWindow(times, nowMs, nowMs);
         if (own.admits(oldestMs) && own.admits(newestMs)) {
             return;

@@ -109,7 +109,7 @@ record NodeAnswers(
                             .build());
         }
         checkReason(request.getReason());
-        long nowMs = System.currentTimeMillis();
+        long nowMs = node.cluster().time().millis();
         var announce =
                 new HealCommand.Announce(
                         durationMs == 0 ? 0 : nowMs + durationMs, request.getReason(), nowMs);

@@ -12,21 +12,19 @@ import java.util.function.Supplier;
  * Gives a change of schedules the time of the majority. A schedule counts from that time: a slow
  * clock would make past times due, and a fast clock would hold the schedule up.
  */
-public record ScheduleStartTime(Supplier<OptionalLong> clockErrorMs) {
+public record ScheduleStartTime(Supplier<OptionalLong> timeMs) {
     public MetadataCommand.ApplyChangeSet corrected(MetadataCommand.ApplyChangeSet command)
             throws RequestFailure {
         if (command.changes().objects().stream()
                 .noneMatch(object -> object.ref().kind() == Kind.SCHEDULE)) {
             return command;
         }
-        long errorMs = clockErrorMs.get().orElseThrow(ScheduleStartTime::noMajority);
         return new MetadataCommand.ApplyChangeSet(
-                command.changes(), command.fingerprint(), command.timeMs() - errorMs);
+                command.changes(), command.fingerprint(), nowMs());
     }
 
     public long nowMs() throws RequestFailure {
-        return System.currentTimeMillis()
-                - clockErrorMs.get().orElseThrow(ScheduleStartTime::noMajority);
+        return timeMs.get().orElseThrow(ScheduleStartTime::noMajority);
     }
 
     private static RequestFailure noMajority() {

@@ -15,6 +15,7 @@ import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.config.LimitsConfig;
 import java.nio.ByteBuffer;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class CopiedBatchChecksTest {
                         1,
                         1,
                         1);
-        return new ProducerBatchChecks(limits, System::currentTimeMillis, () -> level);
+        return new ProducerBatchChecks(limits, InstantSource.system(), System::currentTimeMillis, () -> level);
     }
 
     /** Returns a batch of this many records of 1 MiB, whose frame declares a window of 128 MiB. */

@@ -29,7 +29,7 @@ class ScheduleStartTimeTest {
                 new ScheduleSpec(
                         new Cron("0 0 1 1 0", 1, 1, 2, 2, 1), "UTC", name.name(), "t", false);
         var schedule = applied(new DesiredObject(name, Labels.NONE, spec, Origin.NONE));
-        ScheduleStartTime fast = new ScheduleStartTime(() -> OptionalLong.of(60_000));
+        ScheduleStartTime fast = new ScheduleStartTime(() -> OptionalLong.of(30_000));
         ScheduleStartTime unsure = new ScheduleStartTime(OptionalLong::empty);
 
         assertThat(fast.corrected(schedule).timeMs()).isEqualTo(30_000);

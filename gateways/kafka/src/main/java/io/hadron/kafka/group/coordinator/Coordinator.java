@@ -218,7 +218,7 @@ public final class Coordinator implements AutoCloseable {
         try {
             Library known = library;
             if (known == null && node.leads(index)) {
-                known = new Library(host.self(), host.config().kafka());
+                known = new Library(host.self(), host.config().kafka(), host.api().time().millis());
                 library = known;
             }
             if (known != null) {

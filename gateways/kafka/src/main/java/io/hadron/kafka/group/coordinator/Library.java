@@ -34,14 +34,14 @@ final class Library implements AutoCloseable {
     final GroupCoordinator service;
     private final Metrics metrics = new Metrics();
 
-    Library(NodeId self, KafkaConfig settings) {
+    Library(NodeId self, KafkaConfig settings, long nowMs) {
         GroupCoordinatorConfig config = config(settings);
         ShareGroupConfig share = ShareGroupConfig.fromProps(Map.of());
         service =
                 new GroupCoordinatorService.Builder(self.value(), config)
                         .withWriter(new LogWriter(topics, loader))
                         .withLoader(loader)
-                        .withTime(new SteadyTime())
+                        .withTime(new SteadyTime(nowMs))
                         .withTimer(
                                 new SystemTimerReaper(
                                         "kafka-groups-timer", new SystemTimer("kafka-groups")))

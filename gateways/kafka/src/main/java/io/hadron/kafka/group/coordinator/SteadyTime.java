@@ -6,8 +6,15 @@ import org.apache.kafka.common.utils.Time;
 
 /** A clock that never jumps, so that a wrong system clock expires no offsets. */
 final class SteadyTime implements Time {
-    private final long startMs = System.currentTimeMillis();
+    private final long startMs;
     private final long startNanos = System.nanoTime();
+
+    /**
+     * @param startMs the cluster's time, since the next coordinator reads this one's timestamps
+     */
+    SteadyTime(long startMs) {
+        this.startMs = startMs;
+    }
 
     @Override
     public long milliseconds() {
