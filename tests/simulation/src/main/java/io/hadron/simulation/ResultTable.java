@@ -35,6 +35,8 @@ final class ResultTable {
                     options.withNodes(1);
             // A leader must lose a record that it has written.
             case OUTPUT_BEFORE_COMMIT -> options.withNodes(3);
+            // Two clocks must outvote the third.
+            case OWN_CLOCK_DECIDES -> options.withNodes(3);
             // A replica must be away.
             case TOMBSTONES_BY_TIMER -> options.withNodes(3);
             default -> bug.needsCluster() ? options : options.withNodes(1);

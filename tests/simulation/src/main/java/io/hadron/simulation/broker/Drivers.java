@@ -137,9 +137,12 @@ final class Drivers {
                         pauses ? PATIENT : LIMITS,
                         broker.buffers(),
                         broker.deliveries(),
-                        broker.controller().plan() instanceof SchedulePlan fast
-                                ? fast.clock(clock)
-                                : StreamClock.of(clock),
+                        switch (broker.controller().plan()) {
+                            case SchedulePlan fast -> fast.clock(clock);
+                            case WorkflowPlan _ when OutvotedClock.fits(life) ->
+                                    new OutvotedClock(broker);
+                            case null, default -> StreamClock.of(clock);
+                        },
                         ROOM,
                         new TransactionSabotage(broker.inbox().routes(), bug, life)),
                 broker.partitions(),

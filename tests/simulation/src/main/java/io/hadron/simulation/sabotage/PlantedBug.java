@@ -202,6 +202,8 @@ public enum PlantedBug {
     LIMIT_BEFORE_INPUT_IS_READ("G4"),
     /** Time limits, and the delays of awaited events, end early. */
     WAITS_END_EARLY("G4"),
+    /** A node follows its own clock, although the others outvote it. */
+    OWN_CLOCK_DECIDES("G4"),
     /** A pipeline that reads on at {@code maxParallel} also runs the instances beyond it. */
     WAITS_LIFT_MAX_PARALLEL("G1"),
     /** Only the first stage in {@code onFailure} calls the handler. */

@@ -36,7 +36,10 @@ public enum FaultKind {
     FAILED_SYNCS,
     /** Disks are full for a while. */
     FULL_DISKS,
-    /** The nodes' wall clocks differ by up to several days, and jump at restarts. */
+    /**
+     * The nodes' wall clocks differ by up to several days, and jump at restarts. Under workflows,
+     * one clock of three or more is 40 days wrong.
+     */
     CLOCKS,
     /** The controller has no leader for a while. Commands sent to it may still be applied. */
     CONTROLLER_OUTAGES,
