@@ -99,6 +99,7 @@ public final class Lengths {
                     round("F124", 60, 0),
                     round("F125", 25, 0),
                     round("F126", 35, 0),
+                    round("F127", 165, 0),
                     round("F111", 45, 6),
                     round("F112", 105, 15),
                     round("F113", 75, 15),

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Wrong clocks, pauses and network faults: F85 to F88, and F121. */
+/** Wrong clocks, pauses and network faults: F85 to F88, F121 and F127. */
 final class NetworkScenarios {
     /**
      * A long pause leads to a new leader. The cluster waits 1.5 s before it replaces a silent
@@ -68,7 +68,15 @@ final class NetworkScenarios {
                         "records and a group; a leader is killed, frozen and cut off",
                         "P1-P7 C1-C7 V1",
                         3,
-                        NetworkScenarios::loseLeaders));
+                        NetworkScenarios::loseLeaders),
+                Scenario.of(
+                        "F127",
+                        "one clock of three is 40 days ahead or behind: after a jump, at a start, and"
+                                + " while leaders change",
+                        "no early timeout, delay or repeat",
+                        1,
+                        OneWrongClock::play,
+                        Need.COMPILER));
     }
 
     private static void loseLeaders(Trial trial) throws Exception {
