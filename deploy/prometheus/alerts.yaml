@@ -38,7 +38,7 @@ groups:
         expr: abs(hadron_clock_ahead_seconds) > 60
         labels: {severity: critical}
         annotations:
-          summary: "The clock of {{ $labels.instance }} differs from the others. Retention depends on it."
+          summary: "The clock of {{ $labels.instance }} differs from the others. They cannot outvote a second wrong one."
 
       - alert: HadronDamageFound
         expr: increase(hadron_scrub_damaged_total[1h]) > 0
