@@ -25,6 +25,7 @@ const LISTS = new Map([
   ['evaded-unique', '/pipelines'],
   ['old-revision', '/pipelines'],
   ['no-worker', '/pipelines'],
+  ['awaits-resume', '/pipelines'],
   ['stuck-schedule', '/schedules'],
   ['skipped-times', '/schedules'],
   ['held-records', '/streams'],

@@ -106,6 +106,8 @@ final class RegionRun {
     }
 
     private void finishOrders() throws InterruptedException {
+        session.say("us$ hadron pipeline resume fulfil    # a forced promotion pauses it");
+        us.admin().pipelines().resume(DemoRegion.PIPELINE);
         us.startServices();
         await("the orders wait in us", () -> us.pipeline().instances().waiting() == WAITING.size());
         session.say("\nThe " + WAITING.size() + " orders now wait in us, and are approved there.");

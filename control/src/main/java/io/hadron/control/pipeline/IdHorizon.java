@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Forgets the ids of triggers after {@code dedupe}, once the events from before that time are read.
- * So neither a pause nor a backlog lets a repeat pass. Below feature level 16 ids cannot leave the
+ * So neither a pause, a backlog nor a restore lets a repeat pass. Below feature level 16 ids cannot leave the
  * heap, and are forgotten early when they fill their part of it. Shard thread only.
  */
 final class IdHorizon {
@@ -41,8 +41,9 @@ final class IdHorizon {
         if (view.usesRows() && ids.openBytes() > Math.max(LEAST_CLOSED_BYTES, part / 2)) {
             writer.step(new PipelineInput.CloseIds(id));
         }
-        while (!ids.isEmpty()) {
-            long expiresMs = ids.oldestMs() + view.pipeline.dedupeMs();
+        while (!ids.isEmpty() && !view.pipeline.clock.isHeld()) {
+            long expiresMs =
+                    view.pipeline.clock.agesFrom(ids.oldestMs()) + view.pipeline.dedupeMs();
             boolean due = expiresMs <= writer.nowMs();
             if (due && expiresMs > dueMs) {
                 dueMs = writer.nowMs();

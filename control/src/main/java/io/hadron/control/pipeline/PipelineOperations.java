@@ -302,9 +302,7 @@ public final class PipelineOperations {
                 request.getAt(),
                 reply,
                 (_, view) -> {
-                    if (view.isFollowing()
-                            && request.getOrder() != PipelineOrder.ORDER_PAUSE
-                            && request.getOrder() != PipelineOrder.ORDER_RESUME) {
+                    if (view.isFollowing() && !suitsCopy(request.getOrder(), view)) {
                         reply.fail(
                                 Objects.requireNonNullElse(
                                         workRefusal(request.getAt()),
@@ -328,6 +326,14 @@ public final class PipelineOperations {
                                 }
                             });
                 });
+    }
+
+    /** A resume waits for a takeover that is due, since that may pause the pipeline. */
+    private boolean suitsCopy(PipelineOrder order, PipelineView view) {
+        return order == PipelineOrder.ORDER_PAUSE
+                || (order == PipelineOrder.ORDER_RESUME
+                        && StateImports.follows(
+                                writer.partition, writer.metadata().pipeline(view.pipeline.id)));
     }
 
     /** Returns the streams that an order would write to, by the revision of its instance. */

@@ -35,6 +35,7 @@ final class PipelineWire {
                 PipelineFigures.newBuilder()
                         .setRevision(view.graph().revision())
                         .setPaused(view.isPaused())
+                        .setHeld(view.isPaused() && view.pipeline.clock.isHeld())
                         .setOpen(counts.open())
                         .setRunning(counts.running())
                         .setParked(counts.parked())

@@ -240,12 +240,13 @@ public final class StateImports {
             writer.step(new PipelineInput.Follow(pipeline));
         }
         if (info != null && !follows && view.isFollowing() && !view.isMerging()) {
-            takeOver(pipeline, view);
+            takeOver(info, view);
         }
         return follows || view.isFollowing();
     }
 
-    private void takeOver(ObjectId pipeline, PipelineView view) {
+    private void takeOver(SchemaObject.PipelineInfo info, PipelineView view) {
+        ObjectId pipeline = info.id();
         close(pipeline, failure(ErrorCode.IMPORT_REFUSED, view, "has ended with the promotion"));
         if (!view.hasCopy()) {
             LOG.warn(
@@ -255,6 +256,10 @@ public final class StateImports {
             writer.step(new PipelineInput.SetPaused(pipeline, true));
         }
         writer.step(new PipelineInput.TakeOverCopy(pipeline, this::place));
+        SchemaObject.StreamInfo input = writer.metadata().stream(info.streamId());
+        if (input != null && input.copy().lossAtMs() > 0) {
+            writer.step(new PipelineInput.Hold(pipeline));
+        }
     }
 
     private Optional<TargetPartition> place(QualifiedName name, int partition) {

@@ -78,7 +78,12 @@ public record ScheduleSight(
         }
         long appendedMs = addEvents(status, times, events, past);
         if (schedule.paused()) {
-            return status.setState(PAUSED).build();
+            return status.setState(PAUSED)
+                    .setProblem(
+                            schedule.isHeld()
+                                    ? "it has come from a restore or a forced promotion"
+                                    : "")
+                    .build();
         }
         long settledMs = Math.max(appendedMs, schedule.periods().getLast().sinceMs());
         long dueMs = times.next(appendedMs);

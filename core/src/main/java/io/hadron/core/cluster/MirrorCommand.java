@@ -165,7 +165,7 @@ public sealed interface MirrorCommand extends MetadataCommand {
      * A mirror as the sender has checked it.
      *
      * @param revision 0 = any
-     * @param ends by partition, -1 where unknown; empty for a restore
+     * @param ends by partition, -1 where unknown; may be empty
      */
     record Promoted(ObjectId stream, long revision, List<Long> ends) {
         public Promoted {

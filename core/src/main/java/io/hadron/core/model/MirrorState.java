@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param parts by partition; a partition without facts has no entry
  * @param promotedFrom the former origin of a promoted stream
  * @param promotedGroups the groups and pipelines that followed until the promotion
- * @param promotedEnds the ends at which a topic of Kafka was promoted, by partition; -1 = unknown
+ * @param promotedEnds the ends at which a topic of Kafka was promoted or a stream was restored, by
+ *     partition; -1 = unknown
+ * @param lossAtMs the time of the restore or the forced promotion; 0 = there was none at feature
+ *     level 20 or later
  */
 public record MirrorState(
         long epoch,
@@ -28,7 +31,8 @@ public record MirrorState(
         SortedMap<Integer, Part> parts,
         @Nullable MirrorSpec promotedFrom,
         List<ObjectId> promotedGroups,
-        List<Long> promotedEnds) {
+        List<Long> promotedEnds,
+        long lossAtMs) {
     private static final long HAD_OTHER_SOURCE = 1L << 32;
 
     /** The state of a new mirror, and of a stream that never was a mirror. */
@@ -43,7 +47,7 @@ public record MirrorState(
     /** The state before a promotion. */
     public MirrorState(
             long epoch, @Nullable Pin pin, String obstacle, SortedMap<Integer, Part> parts) {
-        this(epoch, pin, obstacle, parts, null, List.of(), List.of());
+        this(epoch, pin, obstacle, parts, null, List.of(), List.of(), 0);
     }
 
     /** The identity of the source's stream. */
@@ -97,10 +101,32 @@ public record MirrorState(
         }
     }
 
-    /** Keeps only the ends of Kafka's topics: older nodes promote other mirrors without them. */
-    public static MirrorState promoted(MirrorSpec from, List<ObjectId> groups, List<Long> ends) {
-        boolean kept = from instanceof MirrorSpec.Linked source && source.fromKafka();
-        return new MirrorState(0, null, "", new TreeMap<>(), from, groups, kept ? ends : List.of());
+    /** Keeps only the ends that are needed: older nodes promote other mirrors without them. */
+    public static MirrorState promoted(
+            MirrorSpec from, List<ObjectId> groups, List<Long> ends, long lossAtMs) {
+        boolean kept = from instanceof MirrorSpec.Linked source ? source.fromKafka() : lossAtMs > 0;
+        return new MirrorState(
+                0, null, "", new TreeMap<>(), from, groups, kept ? ends : List.of(), lossAtMs);
+    }
+
+    /** Tells whether retention spares restored records. */
+    public boolean sparesRestored() {
+        return promotedFrom instanceof MirrorSpec.Restored && !promotedEnds.isEmpty();
+    }
+
+    /** Returns the end of the restored records that retention spares, or 0. */
+    public long restoredEnd(int partition) {
+        return sparesRestored() && partition < promotedEnds.size()
+                ? promotedEnds.get(partition)
+                : 0;
+    }
+
+    /** Leaves the restored records to retention, like all others. */
+    public MirrorState withoutSparing() {
+        return sparesRestored()
+                ? new MirrorState(
+                        epoch, pin, obstacle, parts, promotedFrom, promotedGroups, List.of(), lossAtMs)
+                : this;
     }
 
     /**

@@ -58,15 +58,22 @@ public sealed interface SchemaObject {
             return new StreamInfo(meta, name, spec, copy, next);
         }
 
-        /** Returns the stream after a change. A mirror with another source loses its pin. */
+        /**
+         * Returns the stream after a change. A mirror with another source loses its pin. A stricter
+         * retention is an accepted loss, so it also holds for restored records.
+         */
         public StreamInfo changed(ObjectMeta nextMeta, StreamSpec next, int featureLevel) {
             boolean moves =
                     spec.mirror() instanceof MirrorSpec.Linked from
                             && next.mirror() instanceof MirrorSpec.Linked to
                             && !(from.link().equals(to.link())
                                     && from.sourceName().equals(to.sourceName()));
+            MirrorState kept =
+                    spec.retention().losesDataWhenChangedTo(next.retention())
+                            ? copy.withoutSparing()
+                            : copy;
             return new StreamInfo(
-                    nextMeta, name, next, moves ? copy.withOtherSource(featureLevel) : copy, tier);
+                    nextMeta, name, next, moves ? copy.withOtherSource(featureLevel) : kept, tier);
         }
 
         @Override
@@ -185,19 +192,40 @@ public sealed interface SchemaObject {
                     streamId,
                     partitions,
                     next,
-                    sameTimes || paused() ? periods : periodsWith(next.since(nextMeta.changedMs())),
+                    sameTimes || periods.getLast().paused()
+                            ? periods
+                            : periodsWith(next.since(nextMeta.changedMs())),
                     lineage);
         }
 
         public boolean paused() {
-            return periods.getLast().paused();
+            return isHeld() || periods.getLast().paused();
+        }
+
+        /** Tells whether a restore or a forced promotion has paused the schedule. */
+        public boolean isHeld() {
+            return lineage.heldSinceMs() > 0;
+        }
+
+        /** Returns 0 unless the schedule is paused. */
+        public long pausedSinceMs() {
+            return periods.getLast().paused() ? periods.getLast().sinceMs() : lineage.heldSinceMs();
+        }
+
+        /** Pauses the schedule, and keeps its times due. */
+        public ScheduleInfo heldSince(long timeMs) {
+            return with(periods, timeMs);
         }
 
         /** A pause is no part of the document, so the revision stays. */
         public ScheduleInfo withPaused(boolean paused, long timeMs) {
             var period = new ScheduleSpec.Period(spec.cron(), spec.zone(), timeMs, paused);
-            return new ScheduleInfo(
-                    meta, name, streamId, partitions, spec, periodsWith(period), lineage);
+            return with(isHeld() && !paused ? periods : periodsWith(period), 0);
+        }
+
+        private ScheduleInfo with(List<ScheduleSpec.Period> times, long heldSinceMs) {
+            var next = new ScheduleLineage(lineage.identity(), lineage.settledMs(), heldSinceMs);
+            return new ScheduleInfo(meta, name, streamId, partitions, spec, times, next);
         }
 
         private List<ScheduleSpec.Period> periodsWith(ScheduleSpec.Period next) {

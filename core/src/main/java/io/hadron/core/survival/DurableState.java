@@ -133,7 +133,7 @@ public enum DurableState {
     OPEN_INSTANCES(
             "open instances, with their done stages and keys",
             "document Pipeline, key c",
-            List.of(kept(), kept(), kept(), kept(), kept(), kept())),
+            List.of(kept("paused"), kept("paused, if forced"), kept(), kept(), kept(), kept())),
     RESTING_INSTANCES(
             "resting instances on disk",
             "key A, key B",
@@ -221,7 +221,7 @@ public enum DurableState {
     SCHEDULES(
             "schedules, with their due times and pauses",
             "document Schedule, key d, key p",
-            List.of(kept(), kept(), kept(), kept(), refused(), kept())),
+            List.of(kept("paused"), kept("paused, if forced"), kept(), kept(), refused(), kept())),
     SINKS(
             "sinks, with their parked records",
             "document Connector, document Account, owned INPUT, owned PARKED, owned RATE",

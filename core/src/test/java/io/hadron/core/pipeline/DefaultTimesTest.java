@@ -193,9 +193,10 @@ class DefaultTimesTest {
                 List.of(
                         new PipelineEntry.SafeDefaultsBegun(1),
                         new PipelineEntry.PauseTimed(Rig.ID, 2),
-                        new PipelineEntry.HistoryAged(Rig.ID, 3));
+                        new PipelineEntry.HistoryAged(Rig.ID, 3),
+                        new PipelineEntry.HoldChanged(Rig.ID, 4, true));
         byte[] record = PipelineLogCodec.encode(List.of(), entries);
-        assertThat(hex.formatHex(record)).isEqualTo("70000000006401650702660703");
+        assertThat(hex.formatHex(record)).isEqualTo("7000000000640165070266070367070401");
         assertThat(PipelineLogCodec.entries(ByteBuffer.wrap(record))).isEqualTo(entries);
 
         rig.tick(500);

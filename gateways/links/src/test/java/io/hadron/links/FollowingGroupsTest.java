@@ -206,7 +206,10 @@ class FollowingGroupsTest {
         }
         east.admin().trim(name, 0, 2);
 
-        assertThat(restore(east, west, name)).isEqualTo("[]");
+        assertThat(restore(east, west, name))
+                .startsWith("[Pipeline/default/" + name + " is paused.")
+                .endsWith("hadron pipeline resume default/" + name + "]");
+        west.admin().pipelines().resume(name);
         assertThat(west.admin().pipelines().retryParked(name, "work")).isEqualTo(3);
 
         west.publish(name, "new");

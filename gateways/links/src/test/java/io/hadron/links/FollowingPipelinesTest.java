@@ -183,11 +183,18 @@ class FollowingPipelinesTest {
                 assertThat(refused.shortfall()).isEqualTo(FailureKind.CONFLICT);
                 assertThat(refused.json().pipelines().get(0).mayRepeat())
                         .isEqualTo("the tasks at the source's workers: 1");
-                assertThat(promote(west, true, false).json().promoted()).isTrue();
+                PromotionResult forced = promote(west, true, false).json();
+                assertThat(forced.promoted()).isTrue();
+                assertThat(forced.pipelines().get(0).paused()).isTrue();
+                assertThat(forced.warnings().toString())
+                        .contains("pipeline resume busy/fulfil", "schedule resume busy/leap");
             } finally {
                 gate.countDown();
             }
         }
+        Site.until(() -> west.admin().pipelines().describe("busy/fulfil").paused());
+        assertThat(west.admin().schedules().resume("busy/leap")).as("it was paused").isTrue();
+        west.admin().pipelines().resume("busy/fulfil");
         assertThat(chargeUntil(west, 1)).containsExactly("a");
         assertThat(keys).hasSize(2).containsOnly(keys.getFirst());
     }
@@ -213,6 +220,7 @@ class FollowingPipelinesTest {
             east.restart(1);
         }
         publish(west, "approved", "b");
+        west.admin().pipelines().resume("gone/fulfil");
         assertThat(chargeUntil(west, 1)).containsExactly("b");
     }
 

@@ -79,6 +79,7 @@ public record Finding(
         LAGGING_MIRROR,
         LOST_OFFSETS,
         STRAY_RECORDS,
+        AWAITS_RESUME,
         STUCK_SCHEDULE,
         SKIPPED_TIMES,
         WORKER_DOWN,

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The rules for pipelines. A pause is intended, and no finding. */
+/** The rules for pipelines. An operator's pause is intended, and no finding. */
 final class PipelineFindings {
     private PipelineFindings() {}
 
@@ -69,6 +69,7 @@ final class PipelineFindings {
             for (PipelineHealth.Strays strays : health.strays()) {
                 found.add(
                         switch (strays.kind()) {
+                            case "HELD" -> held(name);
                             case "OLD_REVISION" -> oldRevision(name, strays);
                             case "ONLY_UNTYPED" -> untypedInput(pipeline, strays);
                             case "MALFORMED" -> malformedEvents(pipeline, strays);
@@ -133,6 +134,16 @@ final class PipelineFindings {
                 : " With unique: key, later triggers with a parked instance's key are dropped, such as the next runs of a schedule. The pipeline has dropped "
                         + Plural.of(duplicates, "duplicate")
                         + " since it was created.";
+    }
+
+    private static Finding held(String pipeline) {
+        return Kind.AWAITS_RESUME
+                .at(
+                        "Pipeline/" + pipeline,
+                        "A restore or forced promotion has paused the pipeline " + pipeline + ".")
+                .advise(
+                        "Publish the lost events again, repeat the lost cancellations, and resume it. A wait whose time has passed then parks its instance, unless its event is there.",
+                        "hadron pipeline resume " + pipeline);
     }
 
     private static Finding unknown(String pipeline, String stage, long count) {

@@ -19,9 +19,17 @@ final class ScheduleFindings {
     private static @Nullable Finding of(ObjectInfo schedule) {
         ScheduleStatus status = ObjectFacts.of(schedule).schedule();
         String object = schedule.ref().toString();
-        String subject = "The schedule " + schedule.ref().namespace() + "/" + schedule.ref().name();
+        String name = schedule.ref().namespace() + "/" + schedule.ref().name();
+        String subject = "The schedule " + name;
         String problem = status.problem();
         String describe = "hadron describe " + object;
+        if (status.state().equals("paused") && !problem.isEmpty()) {
+            return Kind.AWAITS_RESUME
+                    .at(object, subject + " is paused: " + problem + ".")
+                    .advise(
+                            "Resume it, and it appends its newest due time. To keep it paused, run hadron schedule pause.",
+                            "hadron schedule resume " + name);
+        }
         return switch (status.state()) {
             case "overdue" ->
                     Kind.STUCK_SCHEDULE

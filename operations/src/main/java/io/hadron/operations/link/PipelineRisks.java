@@ -106,14 +106,14 @@ final class PipelineRisks {
                 : "stop the source's producers and workers, pause its schedules, and repeat the command";
     }
 
-    PromotionResult.Pipeline row() {
+    PromotionResult.Pipeline row(boolean held) {
         return new PromotionResult.Pipeline(
                 name,
                 input,
                 isComplete(),
                 risk() == null,
                 isComplete() ? open() : null,
-                isPaused(),
+                held || isPaused(),
                 risk());
     }
 

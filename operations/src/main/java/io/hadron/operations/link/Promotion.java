@@ -73,6 +73,9 @@ public final class Promotion {
 
     private final boolean fromKafka;
 
+    /** The promotion is forced, and the cluster then pauses pipelines and schedules. */
+    private boolean holds;
+
     /** Kafka's clients before the last copy of their offsets; null unless a Kafka answers. */
     private @Nullable KafkaFacts copiedClients;
 
@@ -123,6 +126,10 @@ public final class Promotion {
                                     FailureKind.CONFLICT,
                                     "nothing was promoted: records or progress may be missing",
                                     advice()));
+        }
+        holds = !safe && call.admin().status().featureLevel() >= FeatureLevel.SAFE_DEFAULTS;
+        if (holds) {
+            warnOfPauses();
         }
         if (order.dryRun()) {
             return Report.of(result(false));
@@ -234,6 +241,19 @@ public final class Promotion {
         }
     }
 
+    private void warnOfPauses() {
+        for (PipelineRisks pipeline : pipelines) {
+            warn(
+                    "a forced promotion leaves the pipeline %1$s paused. Publish its lost events again, since a wait whose time has passed parks its instance. To start it: hadron pipeline resume %1$s"
+                            .formatted(pipeline.name));
+        }
+        for (String schedule : chosen.schedules.keySet()) {
+            warn(
+                    "a forced promotion leaves the schedule %1$s paused. To start it: hadron schedule resume %1$s"
+                            .formatted(schedule));
+        }
+    }
+
     private List<String> nextSteps() {
         if (fromKafka) {
             return List.of(
@@ -242,7 +262,7 @@ public final class Promotion {
         }
         List<String> steps = new ArrayList<>();
         pipelines.stream()
-                .filter(PipelineRisks::isPaused)
+                .filter(each -> each.isPaused() && !holds)
                 .forEach(each ->
                         steps.add(
                                 "A pipeline is paused. To go on: hadron pipeline resume "
@@ -407,7 +427,7 @@ public final class Promotion {
                 List.copyOf(mirrors.keySet()),
                 risks.partitions(),
                 groups,
-                pipelines.stream().map(PipelineRisks::row).toList(),
+                pipelines.stream().map(each -> each.row(holds)).toList(),
                 List.copyOf(chosen.schedules.keySet()),
                 List.copyOf(chosen.connectors.keySet()),
                 List.copyOf(warnings));

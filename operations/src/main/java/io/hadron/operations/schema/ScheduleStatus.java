@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param state a following schedule is a copy in a mirror; an overdue one cannot append its event;
  *     one that is ahead waits for the clock to reach its last event or change
  * @param paused whether it is paused, also if the state is unknown
- * @param problem why it is overdue, ahead or unknown; otherwise empty
+ * @param problem why it is overdue, ahead or unknown, or paused without an order; otherwise empty
  * @param next up to five next times
  * @param partition the partition of its events; null if it has just been deleted
  * @param leader the node that leads this partition; null if it has just been deleted

@@ -97,7 +97,7 @@ final class MirrorCodec {
             out.setPromotedFrom(encode(origin));
         }
         state.promotedGroups().forEach(group -> out.addPromotedGroups(group.value()));
-        out.addAllPromotedEnds(state.promotedEnds());
+        out.addAllPromotedEnds(state.promotedEnds()).setLossAtMs(state.lossAtMs());
         state.parts()
                 .forEach((partition, part) -> out.addParts(encode(part).setPartition(partition)));
         return out.build();
@@ -131,7 +131,8 @@ final class MirrorCodec {
                 parts,
                 state.hasPromotedFrom() ? decode(state.getPromotedFrom()) : null,
                 state.getPromotedGroupsList().stream().map(ObjectId::new).toList(),
-                state.getPromotedEndsList());
+                state.getPromotedEndsList(),
+                state.getLossAtMs());
     }
 
     private static CrcMirrorPin encode(MirrorState.Pin pin) {

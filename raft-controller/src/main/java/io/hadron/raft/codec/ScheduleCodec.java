@@ -25,7 +25,8 @@ final class ScheduleCodec {
         CrcSchedule.Builder out =
                 CrcSchedule.newBuilder()
                         .setSpec(encode(schedule.spec()))
-                        .setPartitions(schedule.partitions());
+                        .setPartitions(schedule.partitions())
+                        .setHeldSinceMs(schedule.lineage().heldSinceMs());
         return encode(out, schedule.periods(), schedule.lineage());
     }
 
@@ -80,7 +81,7 @@ final class ScheduleCodec {
                 in.getPartitions(),
                 decode(in.getSpec()),
                 in.getPeriodsList().stream().map(ScheduleCodec::decode).toList(),
-                new ScheduleLineage(in.getIdentity(), in.getSettledMs()));
+                new ScheduleLineage(in.getIdentity(), in.getSettledMs(), in.getHeldSinceMs()));
     }
 
     static PauseSchedule decode(CrcPauseSchedule in) {

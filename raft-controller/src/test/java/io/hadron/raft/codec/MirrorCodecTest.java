@@ -70,7 +70,7 @@ class MirrorCodecTest {
         }
         MirrorSpec mirror = new MirrorSpec.Linked("l", NAME, true, "a..b");
         assertThat(MirrorCodec.decode(MirrorCodec.encode(mirror))).isEqualTo(mirror);
-        MirrorState promoted = MirrorState.promoted(mirror, List.of(), List.of(6L, -1L));
+        MirrorState promoted = MirrorState.promoted(mirror, List.of(), List.of(6L, -1L), 0);
         assertThat(MirrorCodec.decode(MirrorCodec.encode(promoted)).promotedEnds())
                 .containsExactly(6L, -1L);
     }
@@ -140,7 +140,7 @@ class MirrorCodecTest {
                                 NAME,
                                 StreamSpec.standard(),
                                 MirrorState.promoted(
-                                        new MirrorSpec.Restored("t"), List.of(ID), List.of(6L)),
+                                        new MirrorSpec.Restored("t"), List.of(ID), List.of(6L), 9),
                                 StreamTier.NONE),
                         new GroupInfo(
                                 meta, NAME, ID, GroupSpec.of(NAME.name()).withMirror(true)))) {

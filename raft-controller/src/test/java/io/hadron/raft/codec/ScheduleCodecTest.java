@@ -106,7 +106,8 @@ class ScheduleCodecTest {
                                         SPEC,
                                         List.of(SPEC.since(5)),
                                         ScheduleLineage.NONE)
-                                .withPaused(true, 9));
+                                .withPaused(true, 9)
+                                .heldSince(11));
         assertThat(EntryCodec.decode(EntryCodec.encode(entry))).isEqualTo(entry);
     }
 

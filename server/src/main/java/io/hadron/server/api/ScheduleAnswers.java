@@ -198,10 +198,7 @@ record ScheduleAnswers(
                         .put("partition", partition.partition())
                         .put("leader", partition.leader().toString())
                         .put("skipped", status.getSkipped());
-        putTime(
-                json,
-                "pausedSince",
-                schedule.paused() ? schedule.periods().getLast().sinceMs() : 0);
+        putTime(json, "pausedSince", schedule.pausedSinceMs());
         putTime(json, "skippedFrom", status.getSkippedFromMs());
         putTime(json, "overdueSince", status.getOverdueSinceMs());
         putTime(json, "last", status.getLastMs());

@@ -72,6 +72,9 @@ final class PipelinesFromWire {
         if (!malformed.isEmpty()) {
             strays.put(malformed.get(0).getKind(), malformed);
         }
+        if (parts.stream().anyMatch(PipelineFigures::getHeld)) {
+            strays.put("HELD", List.of(Stray.newBuilder().setKind("HELD").build()));
+        }
         return new PipelineOverview(
                 new PipelineHealth(
                         pipeline(head, parts, unanswered),

@@ -28,7 +28,7 @@ final class PauseApplier {
                     "list the schedules with: hadron get schedules");
         }
         List<AppliedChange> changes = new ArrayList<>();
-        if (now.paused() != command.paused()) {
+        if (now.paused() != command.paused() || now.isHeld()) {
             put(editor, now.withPaused(command.paused(), command.timeMs()));
             changes.add(
                     new AppliedChange(

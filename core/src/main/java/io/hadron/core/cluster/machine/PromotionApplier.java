@@ -10,6 +10,7 @@ import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.AuditRecord;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.MirrorState;
 import io.hadron.core.model.ObjectId;
@@ -70,10 +71,7 @@ final class PromotionApplier {
         }
         GroupEdits terms = new GroupEdits(editor);
         mirrors.values().forEach(mirror -> promote(mirror, following, terms));
-        state.schedules().stream()
-                .filter(schedule -> schedule.spec().mirror())
-                .toList()
-                .forEach(this::start);
+        List.copyOf(state.schedules()).forEach(this::start);
         for (WorkInfo connector : connectors) {
             WorkInfo local = PromotedConnectors.local(connector, command.timeMs());
             editor.put(local);
@@ -175,13 +173,28 @@ final class PromotionApplier {
     }
 
     private void start(ScheduleInfo schedule) {
-        if (mirrors.containsKey(schedule.name().sibling(schedule.spec().stream()))) {
-            ScheduleInfo local =
-                    schedule.changed(
-                            schedule.meta().revised(command.timeMs()),
-                            schedule.spec().withMirror(false));
+        StreamInfo mirror = mirrors.get(schedule.name().sibling(schedule.spec().stream()));
+        if (mirror == null) {
+            return;
+        }
+        boolean holds = lossAtMs(mirror) > 0 && !schedule.paused();
+        ScheduleInfo local = holds ? schedule.heldSince(lossAtMs(mirror)) : schedule;
+        if (schedule.spec().mirror()) {
+            local =
+                    local.changed(
+                            local.meta().revised(command.timeMs()), local.spec().withMirror(false));
+        }
+        if (!local.equals(schedule)) {
             store(local, new MetadataEvent.ScheduleChanged(local));
         }
+    }
+
+    /** Returns the time of this command if the mirror may lack later events, and else 0. */
+    private long lossAtMs(StreamInfo mirror) {
+        boolean loses = command.forced() || mirror.spec().mirror() instanceof MirrorSpec.Restored;
+        return loses && state.featureLevel() >= FeatureLevel.SAFE_DEFAULTS
+                ? Math.max(1, command.timeMs())
+                : 0;
     }
 
     private void promote(StreamInfo mirror, List<PipelineInfo> allFollowing, GroupEdits terms) {
@@ -203,7 +216,8 @@ final class PromotionApplier {
                                 Stream.<SchemaObject>concat(following.stream(), pipelines.stream())
                                         .map(SchemaObject::id)
                                         .toList(),
-                                checkedEnds.getOrDefault(mirror.id(), List.of())),
+                                checkedEnds.getOrDefault(mirror.id(), List.of()),
+                                lossAtMs(mirror)),
                         mirror.tier());
         store(stream, new MetadataEvent.StreamChanged(stream));
         for (GroupInfo group : following) {

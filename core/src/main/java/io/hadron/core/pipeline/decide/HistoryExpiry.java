@@ -98,10 +98,12 @@ final class HistoryExpiry {
                         && pipeline.instances.hasFinished();
         if ((written == null && !ages)
                 || pipeline.following() != null
+                || pipeline.clock.isHeld()
                 || pipeline.instances.history().isEmpty()) {
             return Long.MAX_VALUE;
         }
-        long fromMs = pipeline.instances.history().iterator().next().timeMs();
+        long fromMs =
+                pipeline.clock.agesFrom(pipeline.instances.history().iterator().next().timeMs());
         if (written == null) {
             // An upgrade, a promotion and a restore delete nothing.
             fromMs = Math.max(fromMs, pipeline.clock.sinceMs());

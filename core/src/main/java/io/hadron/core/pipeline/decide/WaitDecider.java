@@ -31,6 +31,15 @@ record WaitDecider(
         }
     }
 
+    /** Ends the holds of resumed pipelines. The order itself may not know the wall clock yet. */
+    void endHolds() {
+        for (PartitionPipeline pipeline : state.pipelines().values()) {
+            if (pipeline.clock.isHeld() && !pipeline.isPaused()) {
+                record.decide(new PipelineEntry.HoldChanged(pipeline.id, clock.nowMs(), false));
+            }
+        }
+    }
+
     boolean canAdmit() {
         if (state.hasWorkflows() || state.rules().spillsInstances()) {
             for (PartitionPipeline pipeline : state.pipelines().values()) {
@@ -122,7 +131,7 @@ record WaitDecider(
                     state.rules().spillsInstances()
                             ? next.requireFlow().listBytes() / LIST_BYTES_PER_INSTANCE
                             : 0;
-            if (!events.cancelIfDue(pipeline, next)) {
+            if (pipeline.waits.hasMissedCancellation(next) || !events.cancelIfDue(pipeline, next)) {
                 record.decide(
                         new PipelineEntry.TimedOut(
                                 input.pipeline(), next.offset, input.dueMs(), clock.nowMs()));

@@ -8,6 +8,7 @@ final class DefaultsEntryCodec {
     static final int BEGUN = 100;
     static final int PAUSE_TIMED = 101;
     static final int AGED = 102;
+    static final int HOLD_CHANGED = 103;
 
     private DefaultsEntryCodec() {}
 
@@ -19,6 +20,9 @@ final class DefaultsEntryCodec {
                     PipelineLogCodec.numbers(out, PAUSE_TIMED, e.pipeline().value(), e.atMs());
             case PipelineEntry.HistoryAged e ->
                     PipelineLogCodec.numbers(out, AGED, e.pipeline().value(), e.endedByMs());
+            case PipelineEntry.HoldChanged e ->
+                    PipelineLogCodec.numbers(
+                            out, HOLD_CHANGED, e.pipeline().value(), e.atMs(), e.held() ? 1 : 0);
         }
     }
 
@@ -27,6 +31,8 @@ final class DefaultsEntryCodec {
             case BEGUN -> new PipelineEntry.SafeDefaultsBegun(in.readNumber());
             case PAUSE_TIMED -> new PipelineEntry.PauseTimed(in.readObject(), in.readNumber());
             case AGED -> new PipelineEntry.HistoryAged(in.readObject(), in.readNumber());
+            case HOLD_CHANGED ->
+                    new PipelineEntry.HoldChanged(in.readObject(), in.readNumber(), in.readFlag());
             default -> throw new IllegalArgumentException("not an entry of level 20: " + type);
         };
     }

@@ -303,6 +303,12 @@ public sealed interface PipelineEntry {
     record PauseTimed(ObjectId pipeline, long atMs) implements OfDefaults {}
 
     /**
+     * A restore or a forced promotion begins a hold, and the resume ends it. No time limit that is
+     * over by then fails or cancels anything, since its event may have been lost.
+     */
+    record HoldChanged(ObjectId pipeline, long atMs, boolean held) implements OfDefaults {}
+
+    /**
      * The history forgets the instances that have ended by a time, except those whose work may go
      * on. Their payloads should leave the log too.
      */

@@ -261,7 +261,8 @@ public final class PipelineLogCodec {
             case HandlerEntryCodec.DROPPED -> HandlerEntryCodec.readDropped(in, item);
             case DefaultsEntryCodec.BEGUN,
                     DefaultsEntryCodec.PAUSE_TIMED,
-                    DefaultsEntryCodec.AGED ->
+                    DefaultsEntryCodec.AGED,
+                    DefaultsEntryCodec.HOLD_CHANGED ->
                     DefaultsEntryCodec.read(in, type);
             default -> WorkflowEntryCodec.read(in, type, item);
         };

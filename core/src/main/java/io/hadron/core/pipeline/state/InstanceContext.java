@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * stored format.
  */
 final class InstanceContext {
+    /** The {@link #begunMs} of an instance that has missed a time limit during a hold. */
+    static final long OVERDUE = Long.MAX_VALUE / 2;
+
     private static final int HEAP_BYTES = 120;
     private static final int LOOP_BYTES = 90;
 

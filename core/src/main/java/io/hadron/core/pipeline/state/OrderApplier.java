@@ -91,6 +91,9 @@ public final class OrderApplier {
         revise();
         remembered.forEach(run -> remember(run, change.position(run.stage)));
         released.forEach(loops::followLatest);
+        if (instance.isOverdue()) {
+            pipeline.waits.beginTimeout(instance, entry.atMs());
+        }
         if (instance.hops >= PipelineLimits.HOPS) {
             instance.hops = 0; // the operator allows a further chain
         }

@@ -3,13 +3,14 @@ package io.hadron.core.pipeline.state;
 import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 import io.hadron.core.pipeline.model.ListCodec;
+import io.hadron.core.pipeline.model.PipelineEntry.HoldChanged;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Since when a pipeline has run in this cluster under the rules of feature level 20, and its pauses
- * since then. A copy does not include it. Part of the stored format.
+ * Since when a pipeline has run in this cluster under the rules of feature level 20, its pauses since
+ * then, and its {@linkplain HoldChanged hold}. A copy does not include it. Part of the stored format.
  */
 public final class PipelineClock {
     private static final int MOST_PAUSES = 64;
@@ -17,12 +18,30 @@ public final class PipelineClock {
 
     private long sinceMs;
 
+    /** The wall time at which the hold has ended; 0 = there was none. */
+    private long heldToMs;
+
     /** The end of each pause, by its begin. */
     private final NavigableMap<Long, Long> pauses = new TreeMap<>();
 
     /** Returns the time of the upgrade, the promotion or the restore; 0 if none has happened. */
     public long sinceMs() {
         return sinceMs;
+    }
+
+    /** Tells whether the pipeline waits for its first resume after a loss. */
+    public boolean isHeld() {
+        return heldToMs == LASTS;
+    }
+
+    /** Tells whether a wall time has passed before the end of the hold. */
+    boolean hasMissed(long wallMs) {
+        return wallMs <= heldToMs;
+    }
+
+    /** Returns the time from which something ages. What has passed a hold ages from its end. */
+    public long agesFrom(long atMs) {
+        return heldToMs == 0 ? atMs : Math.max(atMs, sinceMs);
     }
 
     /** Returns the part of a period in which the pipeline has run. */
@@ -36,6 +55,11 @@ public final class PipelineClock {
                             Math.min(pause.getValue(), toMs) - Math.max(pause.getKey(), beginMs));
         }
         return runningMs;
+    }
+
+    void hold(HoldChanged entry, long wallAheadMs) {
+        heldToMs = entry.held() ? LASTS : Math.max(1, entry.atMs() + wallAheadMs);
+        restart(entry.held(), entry.atMs());
     }
 
     void restart(boolean paused, long atMs) {
@@ -59,11 +83,13 @@ public final class PipelineClock {
     }
 
     void write(ByteWriter out) {
+        out.writeNumber(heldToMs);
         out.writeNumber(sinceMs);
         ListCodec.writePairs(out, pauses);
     }
 
     void read(ByteReader in) {
+        heldToMs = in.readNumber();
         sinceMs = in.readNumber();
         pauses.putAll(ListCodec.readPairs(in));
     }

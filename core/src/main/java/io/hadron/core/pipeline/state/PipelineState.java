@@ -297,6 +297,8 @@ public final class PipelineState {
             }
             case PipelineEntry.PauseTimed e ->
                     change(e.pipeline(), e.atMs(), p -> p.clock.note(p.paused, e.atMs()));
+            case PipelineEntry.HoldChanged e ->
+                    change(e.pipeline(), e.atMs(), p -> p.clock.hold(e, p.waits.wallAheadMs));
             case PipelineEntry.HistoryAged e -> require(e.pipeline()).history.aged(e.endedByMs());
         }
     }

@@ -6,6 +6,7 @@ import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.progress.ProgressRow;
 import io.hadron.core.fields.PipelineFields;
 import io.hadron.core.fields.StageFields;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.OwnLetters;
 import io.hadron.core.model.Owned;
@@ -34,6 +35,9 @@ final class Readers {
     private final boolean hasState;
     private final SavedPipelines pipelines;
 
+    /** The cluster pauses pipelines and schedules when their streams become writable. */
+    private final boolean holds;
+
     Readers(
             Call call,
             ClusterObjects cluster,
@@ -43,6 +47,7 @@ final class Readers {
         this.hasState = hasState;
         this.pipelines = pipelines;
         this.call = call;
+        this.holds = call.admin().status().featureLevel() >= FeatureLevel.SAFE_DEFAULTS;
         this.cluster = cluster;
         this.byStream =
                 progress.stream()
@@ -120,7 +125,9 @@ final class Readers {
                     .forEach(this::pauseGroup);
         } else if (draft.paused() && draft.is("Group")) {
             pauseGroup(draft.name());
-        } else if (draft.paused() && draft.is("Pipeline") && pipelines.of(draft).isEmpty()) {
+        } else if (draft.is("Pipeline")
+                && (holds || draft.paused())
+                && pipelines.of(draft).isEmpty()) {
             call.admin().pipelines().pause(draft.name());
         }
     }
@@ -142,8 +149,28 @@ final class Readers {
                         .anyMatch(stage -> stage.has(StageFields.AWAIT_TYPES));
     }
 
-    /** Returns what the operator must know about a restored object; null = nothing. */
-    @Nullable String warning(Draft draft) {
+    /** Returns what the operator must know about a restored object. */
+    Stream<String> warnings(Draft draft) {
+        return Stream.concat(Stream.ofNullable(lack(draft)), Stream.ofNullable(pauseOf(draft)));
+    }
+
+    private @Nullable String lack(Draft draft) {
+        if (draft.is("Pipeline") && pipelines.of(draft).isEmpty()) {
+            return findsByKey(draft.spec())
+                    ? draft.ref()
+                            + " has no saved ids of triggers, early events, or events that came through other partitions. Repeat no trigger from before the point, and send the approvals and cancels of open instances again"
+                    : draft.ref()
+                            + " has no saved state: its open instances start again at their first stage";
+        }
+        return draft.is("Schedule") && !hasState
+                ? draft.ref()
+                        + " starts afresh: its times between the point and the restore get no event"
+                : null;
+    }
+
+    private @Nullable String pauseOf(Draft draft) {
+        String paused =
+                draft.ref() + (draft.paused() ? " is paused, as it was at the point" : " is paused");
         return switch (draft.ref().kind()) {
             case "Connector" ->
                     draft.ref()
@@ -153,26 +180,17 @@ final class Readers {
                                     : "It repeats its work since the point")
                             + ". To start it: hadron connector resume "
                             + draft.name();
-            case String kind when kind.equals("Pipeline") && pipelines.of(draft).isEmpty() ->
-                    findsByKey(draft.spec())
-                            ? draft.ref()
-                                    + " has no saved ids of triggers, early events, or events that came through other partitions. Repeat no trigger from before the point, and send the approvals and cancels of open instances again"
-                            : draft.ref()
-                                    + " has no saved state: its open instances start again at their first stage";
-            case "Schedule" ->
-                    draft.paused()
-                            ? draft.ref()
-                                    + " is paused, as it was at the point. To start it: hadron schedule resume "
-                                    + draft.name()
-                            : hasState
-                                    ? null
-                                    : draft.ref()
-                                            + " starts afresh: its times between the point and the restore get no event";
+            case String kind when kind.equals("Pipeline") && holds ->
+                    paused
+                            + ". Publish its lost events again, since a wait whose time has passed parks its instance. To start it: hadron pipeline resume "
+                            + draft.name();
+            case String kind when kind.equals("Schedule") && (holds || draft.paused()) ->
+                    paused + ". To start it: hadron schedule resume " + draft.name();
             case "Job" ->
                     draft.ref()
                             + " is paused, unless it had ended. To go on: hadron group resume "
                             + Documents.of(cluster.get(draft.ref())).owned(Owned.TASKS);
-            default -> draft.paused() ? draft.ref() + " is paused, as it was at the point" : null;
+            default -> draft.paused() ? paused : null;
         };
     }
 }

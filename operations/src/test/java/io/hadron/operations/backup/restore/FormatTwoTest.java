@@ -64,6 +64,8 @@ class FormatTwoTest {
     }
 
     private void assertOrdersGoOn() throws Exception {
+        await().atMost(WAIT).until(() -> admin.pipelines().describe("shop/fulfil").paused());
+        admin.pipelines().resume("shop/fulfil");
         assertThat(next("ship").idempotencyKey()).isEqualTo(SHIP_KEY);
         assertThat(next("refund").input("charge.paid").valueText()).isEqualTo("cancelled");
         hadron.publish("shop/orders", Event.ofType("approved", "").key("waiting"));

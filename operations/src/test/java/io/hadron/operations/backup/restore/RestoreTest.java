@@ -131,6 +131,7 @@ class RestoreTest {
         assertThat(admin.offsets(ORDERS, StartAt.first()).getFirst().lowMark()).isEqualTo(2);
         assertThat(admin.group("shop/billing").lag()).isEqualTo(4);
         assertThat(admin.group("shop/audit").paused()).isTrue();
+        assertThat(admin.pipelines().describe("shop/ship").paused()).isTrue();
         GroupInfo sink = admin.group(work(Kind.CONNECTOR, "hook").group());
         assertThat(sink.paused()).isTrue();
         assertThat(sink.lag()).isEqualTo(3);
@@ -183,6 +184,7 @@ class RestoreTest {
                                     .limit(4))
                     .containsExactlyInAnyOrder("b", "late", "d", "e");
         }
+        admin.pipelines().resume("shop/ship");
         CompletableFuture<StageTask> first = new CompletableFuture<>();
         try (var _ =
                 HADRON.stage("shop/ship", "pack")

@@ -69,8 +69,12 @@ class CallBackupTest extends TwoSites {
     }
 
     private RestoreResult restore(Manifest point, String stream) {
-        return restore(
-                new RestoreOptions(point.time(), List.of("default/" + stream), null, null, false));
+        RestoreResult result =
+                restore(
+                        new RestoreOptions(
+                                point.time(), List.of("default/" + stream), null, null, false));
+        resumeAll();
+        return result;
     }
 
     private void replaceParent(Manifest point) {
@@ -133,7 +137,6 @@ class CallBackupTest extends TwoSites {
         assertThat(restore(source.point(), "parcels").restored().instances()).isOne();
         fresh.admin().delete(List.of(source.ref()), true);
         restore(unread, "orders");
-        fresh.admin().pipelines().resume("p");
         awaitWaiting(fresh, 1);
         print(fresh);
 

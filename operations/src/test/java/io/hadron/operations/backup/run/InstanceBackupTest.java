@@ -100,6 +100,7 @@ class InstanceBackupTest extends TwoSites {
         }
         for (Manifest point : points) {
             restore(new RestoreOptions(point.time(), List.of(), null, null, false));
+            resumeAll();
             List<String> orders = fresh.outputs("orders").stream().map(Message::valueText).toList();
             try (var _ = charging(fresh)) {
                 awaitWaiting(fresh, orders.size());
@@ -152,6 +153,7 @@ class InstanceBackupTest extends TwoSites {
 
         restore(ORDERS);
 
+        resumeAll();
         fresh.admin().pipelines().retryParked("p", "charge");
         try (var _ = charging(fresh)) {
             awaitWaiting(fresh, 1);
@@ -198,6 +200,7 @@ class InstanceBackupTest extends TwoSites {
         assertThat(narrow.coverage().missing().getFirst())
                 .contains("instances of Pipeline/default/p", "consume", "payments");
         restore(ALL);
+        resumeAll();
         try (var _ = charging(fresh)) {
             awaitWaiting(fresh, 2);
         }

@@ -88,10 +88,11 @@ class ScheduleOperationsTest {
     }
 
     @Test
-    void aRestoredScheduleGoesOnAndRepeatsNothing() throws InterruptedException {
+    void aRestoredScheduleWaitsForItsResumeAndRepeatsNothing() throws InterruptedException {
         try (HadronClient client = HADRON.connectAs("admin")) {
             BackupRig rig = new BackupRig(client, "saved", "");
             HADRON.applyYaml(hourly("saved")).advance(Duration.ofHours(1));
+            int saved = HADRON.outputs("saved").size();
             rig.point();
             rig.admin().delete(List.of(ref("saved"), rig.ref()), true);
             Restore.run(
@@ -100,6 +101,14 @@ class ScheduleOperationsTest {
                     new RestoreOptions(null, List.of("default/saved"), null, null, false));
             HADRON.advance(Duration.ofHours(1));
 
+            assertThat(HADRON.outputs("saved")).hasSize(saved);
+            assertThat(findings(rig)).containsExactly("awaits-resume");
+            assertThat(rig.said)
+                    .anyMatch(line -> line.contains("hadron schedule resume default/saved"));
+
+            assertThat(rig.admin().schedules().resume("saved")).isTrue();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> HADRON.outputs("saved").size() > saved);
             List<String> ids = HADRON.outputs("saved").stream().map(Message::id).toList();
             assertThat(ids).hasSizeBetween(2, 3).doesNotHaveDuplicates();
             JsonNode described = Json.tree(ObjectOperations.describe(rig, ref("saved")));
@@ -159,6 +168,7 @@ class ScheduleOperationsTest {
             ClientTools.of(rig.admin())
                     .promotions()
                     .promote(List.of(rig.admin().describe(rig.ref()).object().id()));
+            rig.admin().schedules().resume("held");
             HADRON.advance(Duration.ofSeconds(1));
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> findings(rig).equals(List.of("skipped-times")));

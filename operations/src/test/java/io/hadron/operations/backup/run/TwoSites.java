@@ -52,6 +52,13 @@ abstract class TwoSites {
         return Restore.run(target, source.store, options);
     }
 
+    /** Starts the pipelines, which a restore leaves paused. */
+    final void resumeAll() {
+        fresh.admin()
+                .get("Pipeline", "default", "")
+                .forEach(each -> fresh.admin().pipelines().resume(each.ref().name()));
+    }
+
     static ObjectRef ref(String kind, String name) {
         return new ObjectRef(kind, "default", name);
     }

@@ -11,6 +11,8 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.Json;
 import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
+import io.hadron.operations.finding.Finding;
+import io.hadron.operations.finding.Findings;
 import io.hadron.testkit.LocalHadron;
 import java.time.Duration;
 import java.util.List;
@@ -82,6 +84,7 @@ class WorkflowBackupTest {
         assertThat(Json.compact(report)).contains("\"instances\":2").doesNotContain("has no saved");
 
         assertThat(rig.admin().describe(PIPELINE).object().yaml()).isEqualTo(saved);
+        rig.admin().pipelines().resume("p");
         List<String> approvals = new CopyOnWriteArrayList<>();
         try (var _ =
                 hadron.stage("p", "charge")
@@ -94,5 +97,35 @@ class WorkflowBackupTest {
             awaitInstances("a DONE", "b DONE");
         }
         assertThat(approvals).containsExactly("before the backup", "after the restore");
+    }
+
+    @Test
+    void aWaitWhoseTimeHasPassedParksUnlessItsEventIsPublishedAgain() throws InterruptedException {
+        BackupRig rig = new BackupRig(client, "orders", "");
+        hadron.applyYaml(DOCUMENT.replace("onFailure: [pick]", "onFailure: [approval, pick]"));
+        publish("created", "a", "");
+        publish("created", "b", "");
+        awaitInstances("a WAITING", "b WAITING");
+        rig.point();
+        rig.admin().delete(List.of(PIPELINE, rig.ref()), true);
+        hadron.advance(Duration.ofDays(3));
+
+        Restore.run(
+                rig,
+                rig.store,
+                new RestoreOptions(null, List.of("default/orders"), null, null, false));
+
+        assertThat(rig.said).anyMatch(line -> line.contains("hadron pipeline resume default/p"));
+        await().atMost(WAIT).until(() -> awaitsResume(rig));
+        publish("approved", "a", "again");
+        rig.admin().pipelines().resume("p");
+        awaitInstances("a RUNNING", "b PARKED");
+        assertThat(awaitsResume(rig)).isFalse();
+    }
+
+    private static boolean awaitsResume(BackupRig rig) {
+        return new Findings()
+                .check(rig, "default", false).json().stream()
+                        .anyMatch(finding -> finding.kind() == Finding.Kind.AWAITS_RESUME);
     }
 }

@@ -89,6 +89,7 @@ final class Disasters {
             site.close();
             site = newSite();
             site.hadron("backup", "restore", backup);
+            resume();
             expectRepeats(goOn(point, true));
         }
     }
@@ -141,6 +142,7 @@ final class Disasters {
         next.awaitWhole();
         next.hadron("link", "promote", site.name, "--accept-loss", "--yes");
         site = next;
+        resume();
         expectRepeats(goOn(point, false));
     }
 
@@ -176,6 +178,11 @@ final class Disasters {
                 "--reason",
                 "harness");
         expectRepeats(goOn(point, false));
+    }
+
+    private void resume() throws InterruptedException {
+        List<String> running = site.resumePipelines();
+        trial.expect(running.isEmpty(), "ledger W6: these pipelines were not paused: " + running);
     }
 
     private void wave() {

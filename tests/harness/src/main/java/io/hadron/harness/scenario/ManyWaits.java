@@ -174,6 +174,7 @@ final class ManyWaits {
                                 .toList(),
                         true);
         backup("restore", folder);
+        client.admin().pipelines().resume(Order.PIPELINE);
         watch.await(
                 "W3: restored orders do not wait at their approval",
                 now -> now.instances().waiting() >= open);

@@ -4,6 +4,7 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.Publisher;
 import io.hadron.client.PublisherOptions;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.harness.cluster.Cluster;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.ClusterView;
@@ -15,6 +16,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +81,19 @@ final class ShopSite implements AutoCloseable {
 
     void awaitCopyOf(ShopSite source) throws IOException, InterruptedException {
         hadron("wait", "Link/" + source.name, "--for", "caught-up", "--timeout", "2m");
+    }
+
+    /** Returns the pipelines that were running already. */
+    List<String> resumePipelines() throws InterruptedException {
+        PipelineAdmin pipelines = client.admin().pipelines();
+        List<String> running = new ArrayList<>();
+        for (String name : Bookkeeping.PIPELINES) {
+            if (!Stage.await(PATIENCE, () -> pipelines.describe(name).paused())) {
+                running.add(name);
+            }
+            pipelines.resume(name);
+        }
+        return running;
     }
 
     void startClients(Services services) {

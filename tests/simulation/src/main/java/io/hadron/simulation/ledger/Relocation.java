@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 /**
  * Moves the shop to another site, by a backup or a link. A site is a namespace, so both sides share
  * the faults of the run. The sites write to one stream of results, of which {@link Results} counts
- * only the part that a copy would have.
+ * only the part that a copy would have. The new site is paused until the clerk resumes it.
  */
 final class Relocation {
     private static final int RETRY_MS = 100;

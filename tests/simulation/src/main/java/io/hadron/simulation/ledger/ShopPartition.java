@@ -3,8 +3,10 @@ package io.hadron.simulation.ledger;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.pipeline.PipelineTerm;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.pipeline.model.CopyEntry;
 import io.hadron.core.pipeline.model.KeyRenewals;
 import io.hadron.core.pipeline.model.PipelineEntry;
 import io.hadron.core.pipeline.model.PipelineLogCodec;
@@ -94,6 +96,7 @@ final class ShopPartition {
                         PipelineLogCodec.entries(record).stream()
                                 .filter(PipelineEntry.Begun.class::isInstance)
                                 .count();
+        checkHold(PipelineLogCodec.entries(record));
         if (replays.view() != null && dice.chance(0.08)) {
             replays.restore();
         }
@@ -110,6 +113,15 @@ final class ShopPartition {
                         }
                         onChange.accept(this);
                     });
+        }
+    }
+
+    /** Each site is filled like a restored stream, so it must wait for the clerk's resume. */
+    private void checkHold(List<PipelineEntry> entries) {
+        if (scene.controller().state().featureLevel() >= FeatureLevel.SAFE_DEFAULTS
+                && entries.stream().anyMatch(CopyEntry.TakenOver.class::isInstance)
+                && entries.stream().noneMatch(PipelineEntry.HoldChanged.class::isInstance)) {
+            scene.cluster.audit().problem("ledger W6: partition " + index + " goes on unasked");
         }
     }
 

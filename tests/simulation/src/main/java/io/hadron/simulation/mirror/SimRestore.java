@@ -3,16 +3,21 @@ package io.hadron.simulation.mirror;
 import io.hadron.control.consumer.ProgressInstaller;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.session.Reply;
+import io.hadron.core.model.ObjectId;
 import io.hadron.history.History;
 import io.hadron.history.Observation;
 import io.hadron.history.Rule;
 import io.hadron.history.Violation;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.wire.ImportResponse;
+import io.hadron.proto.wire.PipelineAt;
+import io.hadron.proto.wire.PipelineOrder;
+import io.hadron.proto.wire.PipelineOrderRequest;
 import io.hadron.proto.wire.ProgressEntry;
 import io.hadron.proto.wire.ProgressInstalled;
 import io.hadron.simulation.broker.Broker;
 import io.hadron.simulation.broker.CopyDoor;
+import io.hadron.simulation.broker.PipelineLink;
 import io.hadron.simulation.broker.SimRecords.Fetched;
 import io.hadron.simulation.client.Surroundings;
 import io.hadron.simulation.controller.MirrorObjects;
@@ -22,6 +27,7 @@ import io.hadron.simulation.world.Situation;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -123,6 +129,27 @@ final class SimRestore {
                             scene.dice.split());
             scene.worker(apart, MirrorObjects.RESTORED, MirrorObjects.RESTORED_PIPELINE, 0)
                     .behave();
+            resume(apart);
+        }
+    }
+
+    /** A restore pauses the pipeline. The order may be lost, or overtake a repeated install. */
+    private void resume(Surroundings operator) {
+        ObjectId id =
+                Objects.requireNonNull(
+                                scene.controller().state().pipeline(MirrorObjects.RESTORED_PIPELINE))
+                        .id();
+        PipelineLink link = operator.connectToPipeline(partition, (_, _) -> {});
+        if (link != null) {
+            link.order(
+                    PipelineOrderRequest.newBuilder()
+                            .setAt(PipelineAt.newBuilder().setGroup(partition).setPipeline(id.value()))
+                            .setOrder(PipelineOrder.ORDER_RESUME)
+                            .build(),
+                    _ -> {});
+        }
+        if (!unfinished().isEmpty()) {
+            scene.scheduler.after(5 * RETRY_MS, () -> resume(operator));
         }
     }
 

@@ -48,6 +48,7 @@ final class OldSchedules {
         ClientTools.of(user.admin())
                 .promotions()
                 .promote(List.of(user.admin().get("Stream", "default", user.name).getFirst().id()));
+        user.admin().schedules().resume(user.own(running));
     }
 
     private static ProgressRow schedule(User user, String name, SchedulePeriod... periods) {

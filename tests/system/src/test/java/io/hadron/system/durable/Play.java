@@ -5,14 +5,21 @@ import static io.hadron.system.durable.Scene.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.cli.CliRun;
+import io.hadron.client.admin.Admin;
 import io.hadron.client.admin.ChangeSet;
+import io.hadron.client.admin.ObjectInfo;
+import io.hadron.client.admin.ObjectRef;
 import io.hadron.core.survival.Hazard;
+import io.hadron.operations.schema.ObjectFacts;
 import io.hadron.server.fixture.InProcessNode;
 import io.hadron.server.node.ControllerRecovery;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** The ways in which a hazard comes, with the operator's steps from the guides. */
 enum Play {
@@ -87,10 +94,35 @@ enum Play {
 
     private static void restore(Scene scene, Runnable lateWork) {
         Path backup = save(scene);
+        List<ObjectRef> running = running(scene);
         lateWork.run();
         scene.stopWorker();
         scene.node.stop();
         takeOver(scene, scene.standby(), "backup restore " + backup);
+        resume(scene, running);
+    }
+
+    /** Returns the pipelines and schedules that no operator has paused. */
+    private static List<ObjectRef> running(Scene scene) {
+        Admin admin = scene.node.client().admin();
+        return Stream.concat(
+                        admin.get("Pipeline", "default", "").stream()
+                                .filter(each ->
+                                        !admin.pipelines().describe(each.ref().name()).paused()),
+                        admin.get("Schedule", "default", "").stream()
+                                .filter(each -> !ObjectFacts.of(each).paused()))
+                .map(ObjectInfo::ref)
+                .toList();
+    }
+
+    /** Runs the commands that the report names. */
+    private static void resume(Scene scene, List<ObjectRef> objects) {
+        for (ObjectRef object : objects) {
+            String command =
+                    object.kind().toLowerCase(Locale.ROOT) + " resume default/" + object.name();
+            assertThat(scene.report).contains("hadron " + command);
+            Scene.run(scene.node, command);
+        }
     }
 
     private static InProcessNode caughtUp(Scene scene) {
@@ -110,6 +142,7 @@ enum Play {
 
     private static void promoteByForce(Scene scene, Runnable lateWork) {
         InProcessNode standby = caughtUp(scene);
+        List<ObjectRef> running = running(scene);
         standby.stop();
         scene.startWorker();
         lateWork.run();
@@ -117,6 +150,7 @@ enum Play {
         scene.node.stop();
         standby.restart();
         takeOver(scene, standby, "link promote east --accept-loss --yes");
+        resume(scene, running);
     }
 
     private static void recover(Scene scene, Runnable lateWork) throws Exception {

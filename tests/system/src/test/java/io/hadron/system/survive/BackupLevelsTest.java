@@ -82,6 +82,7 @@ class BackupLevelsTest {
                                                 point.path("time").asText())
                                         .contains("has no saved state"))
                         .isEqualTo(point.path("format").asInt() == 1);
+                say(node, 0, "pipeline", "resume", "p");
                 say(node, 0, "pipeline", "work", "p", "a", "--count", "1", "--exec", "true");
             }
         }

@@ -112,10 +112,12 @@ class ManyWaitingTest {
             copy.say("wait Link/home --for caught-up --timeout 10m");
             node.kill();
             copy.say("link promote home --accept-loss --yes");
+            copy.say("pipeline resume shop/fulfil");
             goOn(copy, count, 2);
 
             copy.say("delete Pipeline/shop/fulfil Stream/shop/orders --allow-data-loss");
             copy.say("backup restore " + backup + " --stream shop/orders");
+            copy.say("pipeline resume shop/fulfil");
             goOn(copy, count, 1);
         }
     }
@@ -199,9 +201,11 @@ class ManyWaitingTest {
             copy.say("link mirror home shop/* --pipelines");
             copy.until(now -> now.open() == 1);
             copy.say("link promote home --accept-loss --yes");
+            copy.say("pipeline resume shop/fulfil");
             assertThat(startFirstOrders(copy)).as("after a promotion").isZero();
             copy.say("delete Pipeline/shop/fulfil Stream/shop/orders --allow-data-loss");
             copy.say("backup restore " + backup + " --stream shop/orders");
+            copy.say("pipeline resume shop/fulfil");
             assertThat(startFirstOrders(copy)).as("after a restore").isZero();
 
             RealNode second = add(home).start();
