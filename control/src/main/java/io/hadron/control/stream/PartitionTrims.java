@@ -65,6 +65,12 @@ public final class PartitionTrims {
                 wrongAfterMs());
     }
 
+    /** Returns the policy for the whole log, with the tier. */
+    public RetentionPolicy policy() {
+        Retention limits = hold.limits(partition.spec().retention());
+        return policy(limits.size(), limits.time());
+    }
+
     public long wrongAfterMs() {
         return services.clock().wallMs() + WRONG_AHEAD_MS;
     }
@@ -106,8 +112,9 @@ public final class PartitionTrims {
         if (retention.time() == null && retention.size() == null) {
             return;
         }
+        Retention limits = hold.limits(retention);
         RetentionPolicy policy =
-                policy(retention.size(), mayMissHolders(retention) ? null : retention.time());
+                policy(limits.size(), mayMissHolders(retention) ? null : limits.time());
         ReplicaLog log = partition.log();
         Store store = partition.shard().store();
         long committed = log.committedEnd();

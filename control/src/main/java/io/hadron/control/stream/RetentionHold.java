@@ -3,18 +3,23 @@ package io.hadron.control.stream;
 import io.hadron.control.stream.PartitionListener.Position;
 import io.hadron.core.cluster.RecordHolders;
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.MirrorSpec;
+import io.hadron.core.model.MirrorState;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.Retention;
 import io.hadron.core.model.SchemaObject;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps age from deleting the records of a partition that its {@linkplain RecordHolders holders}
  * have not finished, and compaction from removing such tombstones. It reports the holders that are
- * in the way of a limit.
+ * in the way of a limit. Restored records have holders also with {@code unfinished: delete}.
  *
  * <p>A record is finished only if both the committed and the present progress say so: a failover
  * may take the present one back, and a seek the committed one. A holder whose progress is unknown
@@ -23,6 +28,11 @@ import java.util.TreeMap;
 public final class RetentionHold {
     /** A loss is reported for so long that somebody sees it the next morning. */
     private static final long LOSS_SHOWN_MS = 24 * 3_600_000;
+
+    /** Consumers that hold nothing, such as Kafka's, have so long to come back after a restore. */
+    private static final Duration LEAST_RESTORED_TIME = Duration.ofHours(1);
+
+    private static final Position FINISHED = new Position(Long.MAX_VALUE, 0);
 
     /**
      * A holder that is in the way of a limit.
@@ -47,16 +57,63 @@ public final class RetentionHold {
     private Map<ObjectId, Position> positions() {
         PartitionListener consumers = partition.watchers().listener();
         Map<ObjectId, Position> positions = letters.positions();
+        Retention retention = partition.spec().retention();
+        boolean onlyRestored = retention.deletesUnfinished() && restored() != null;
         for (SchemaObject holder :
                 RecordHolders.of(
                         partition.metadata(),
                         partition.place().stream(),
-                        partition.spec().retention())) {
+                        onlyRestored ? retention.withDeletesUnfinished(false) : retention)) {
+            Position position =
+                    consumers == null ? Position.UNKNOWN : consumers.positionOf(holder.id());
             positions.put(
-                    holder.id(),
-                    consumers == null ? Position.UNKNOWN : consumers.positionOf(holder.id()));
+                    holder.id(), onlyRestored && !needsRestored(position) ? FINISHED : position);
         }
         return positions;
+    }
+
+    /** Returns null unless the partition still has restored records that retention spares. */
+    private @Nullable MirrorState restored() {
+        SchemaObject.StreamInfo stream = partition.metadata().stream(partition.place().stream());
+        return stream != null
+                        && stream.copy().restoredEnd(partition.place().index())
+                                > partition.firstOffset()
+                ? stream.copy()
+                : null;
+    }
+
+    private boolean needsRestored(Position position) {
+        MirrorState copy = restored();
+        return copy != null
+                && (position.equals(Position.UNKNOWN)
+                        || recordsBelow(copy.restoredEnd(partition.place().index()), position) > 0);
+    }
+
+    /**
+     * Returns the limits that are in force. Not every consumer is a holder, so restored records age
+     * from their restore on. While they are needed, they do not use up the size of newer ones.
+     */
+    Retention limits(Retention written) {
+        if (partition.spec().mirror() instanceof MirrorSpec.Restored) {
+            return Retention.UNLIMITED; // the progress of the consumers comes after the records
+        }
+        MirrorState copy = restored();
+        if (copy == null) {
+            return written;
+        }
+        Collection<Position> holders = positions().values();
+        boolean awaited = holders.isEmpty() && isYounger(copy, LEAST_RESTORED_TIME);
+        Duration time = written.time();
+        DataSize size = written.size();
+        return new Retention(
+                time == null || awaited || isYounger(copy, time) ? null : time,
+                size != null && (awaited || holders.stream().anyMatch(this::needsRestored))
+                        ? new DataSize(2 * Math.min(size.bytes(), Long.MAX_VALUE / 2))
+                        : size);
+    }
+
+    private boolean isYounger(MirrorState copy, Duration age) {
+        return copy.lossAtMs() > partition.clock().keptFrom(age.toMillis());
     }
 
     /**

@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.control.stream.RetentionHold.Report;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.RecordHolders;
+import io.hadron.core.cluster.machine.MetadataMachine;
+import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.consumer.model.ConsumerInput;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
@@ -164,6 +167,57 @@ class RetentionHoldTest extends OnePartition {
             letTwoHoursPass(bench);
             assertThat(firstAfterChecks(bench)).isEqualTo(first + 5);
             assertThat(reports(bench)).isEmpty();
+        }
+    }
+
+    /** The offsets below {@code end} have just come from a backup. */
+    private static MetadataView restored(String retention, long end) {
+        MetadataState staged =
+                Schemas.of(
+                        document(
+                                "Stream",
+                                "orders",
+                                "mirror: {restore: t}, retention: {" + retention + "}"),
+                        document("Group", "billing", "stream: orders, mirror: true"));
+        ObjectId stream = Objects.requireNonNull(staged.group(billing(staged))).streamId();
+        var promote =
+                new MirrorCommand.Promote(
+                        List.of(new MirrorCommand.Promoted(stream, 0, List.of(end))),
+                        false,
+                        System.currentTimeMillis());
+        return MetadataMachine.apply(staged, staged.version() + 1, promote).state();
+    }
+
+    @Test
+    void aGroupHoldsRestoredRecordsAlsoIfOthersMayBeDeleted() throws Exception {
+        MetadataView schema = restored("time: 1h, unfinished: delete", 5);
+        try (PartitionBench bench = open(schema)) {
+            long member = bench.subscribe(billing(schema), CHANNEL, 10);
+            long first = stored(bench, bench.produce(5, 10, AckLevel.MAJORITY, 0));
+            bench.until(() -> bench.session.delivered() == 5);
+            long later = stored(bench, bench.produce(3, 10, AckLevel.MAJORITY, 5));
+            letTwoHoursPass(bench);
+            assertThat(firstAfterChecks(bench)).isLessThanOrEqualTo(first);
+
+            settleFirst(bench, member);
+
+            checkUntil(bench, () -> bench.partition.firstOffset() == later + 3);
+        }
+    }
+
+    @Test
+    void unfinishedRestoredRecordsDoubleTheSize() throws Exception {
+        try (PartitionBench bench = open(restored("size: 1MiB", 3))) {
+            long first = stored(bench, bench.produce(1, 400_000, AckLevel.MAJORITY, 0));
+            for (int i = 1; i < 4; i++) {
+                long _ = stored(bench, bench.produce(1, 400_000, AckLevel.MAJORITY, i));
+            }
+            assertThat(firstAfterChecks(bench)).isLessThanOrEqualTo(first);
+
+            for (int i = 4; i < 8; i++) {
+                long _ = stored(bench, bench.produce(1, 400_000, AckLevel.MAJORITY, i));
+            }
+            checkUntil(bench, () -> bench.partition.firstOffset() > first);
         }
     }
 

@@ -102,7 +102,7 @@ final class LocalLogMonitor {
         LocalRetention local = retention.local();
         RetentionPolicy near =
                 local == null ? null : partition.trims().policy(local.size(), local.time());
-        RetentionPolicy total = partition.trims().policy(retention.size(), retention.time());
+        RetentionPolicy total = partition.trims().policy();
         TierRow row = tier.wantedRow();
         Store store = partition.shard().store();
         long group = partition.log().group();
@@ -229,8 +229,7 @@ final class LocalLogMonitor {
     }
 
     PackRetention packRetention(LogSurvey survey) {
-        Retention retention = partition.spec().retention();
-        RetentionPolicy policy = partition.trims().policy(retention.size(), retention.time());
+        RetentionPolicy policy = partition.trims().policy();
         return new PackRetention(
                 survey.roomForPacks(policy.maxBytes()),
                 policy.minTimestampMs(),

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the streams, and finds those whose retention deletes restored records at once. */
+/** Measures the streams, and finds those whose restored records are beyond their retention. */
 final class Expiry implements PointReader.Sink {
     private final Map<Long, Long> oldestMs = new HashMap<>();
     private final Map<PartitionKey, Long> bytes = new HashMap<>();
@@ -60,10 +60,10 @@ final class Expiry implements PointReader.Sink {
                     draft.records() == null ? null : exceeded(draft.records(), draft.spec(), now);
             if (limit != null) {
                 warnings.add(
-                        limit
-                                + " will delete restored records of "
-                                + draft.name()
-                                + ". To keep them, delete the stream and restore it with --keep-all");
+                        draft.name()
+                                + " has restored records beyond its "
+                                + limit
+                                + ", so they will be deleted. To keep them for good, delete the stream and restore it with --keep-all");
             }
         }
         return warnings;

@@ -1,7 +1,9 @@
 package io.hadron.operations.backup.restore;
 
 import io.hadron.core.model.Dedupe;
+import io.hadron.operations.backup.format.SavedPartition;
 import io.hadron.operations.backup.format.SavedStream;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,5 +21,12 @@ record Mirror(
 
     Mirror(String name, long id, @Nullable SavedStream saved, Dedupe.@Nullable IdKind ids) {
         this(name, id, saved, ids, false);
+    }
+
+    /** Returns the end of the restored records in each partition. */
+    List<Long> ends() {
+        return saved == null
+                ? List.of()
+                : saved.partitions().stream().map(SavedPartition::end).toList();
     }
 }

@@ -2,6 +2,7 @@ package io.hadron.operations.backup.restore;
 
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.ClientTools;
+import io.hadron.client.internal.admin.PromoteCalls;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.Dedupe;
@@ -259,9 +260,7 @@ public final class Restore {
         // From here on no restore can be given up, which would have to withdraw the secrets.
         access.install(call, pages, this::warn);
         status.step("Applying the documents");
-        staged.stream()
-                .flatMap(draft -> Stream.ofNullable(readers.warning(draft)))
-                .forEach(this::warn);
+        staged.stream().flatMap(readers::warnings).forEach(this::warn);
         // An object that was deleted meanwhile must not come back empty.
         ClusterObjects now = survey();
         drafts.stream().filter(Draft::hasState).forEach(draft -> now.get(draft.ref()));
@@ -287,9 +286,10 @@ public final class Restore {
                             ObjectRef ref = Draft.stream(mirror.name());
                             return !written.contains(ref) && Owned.part(ref.name()) != Owned.PARKED;
                         }))
-                .map(Mirror::id)
+                .map(mirror -> new PromoteCalls.Checked(mirror.id(), 0, mirror.ends()))
                 .gather(Gatherers.windowFixed(MetadataCommand.MAX_BATCH))
-                .forEachOrdered(ClientTools.of(call.admin()).promotions()::promote);
+                .forEachOrdered(
+                        some -> ClientTools.of(call.admin()).promotions().promote(some, false));
     }
 
     /** An object without state only lacks its branch, unless somebody has changed it meanwhile. */

@@ -63,6 +63,7 @@ public record HoldSurvey(BacklogCollector nodes) {
 
     private static boolean mayBeHeld(MetadataView view, StreamInfo stream) {
         return RecordHolders.exist(view, stream)
+                || stream.copy().sparesRestored()
                 || !RecordHolders.ofLetters(view, stream.name(), stream.spec().retention())
                         .isEmpty();
     }
