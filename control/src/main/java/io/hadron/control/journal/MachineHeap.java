@@ -40,6 +40,8 @@ final class MachineHeap {
         long history = 0;
         long rows = 0;
         long rowBytes = 0;
+        long openPayloads = 0;
+        long historyPayloads = 0;
         int count = 0;
         for (StoredMachine machine : machines) {
             StoredMachine.Heap heap = machine.heap();
@@ -48,6 +50,8 @@ final class MachineHeap {
             history += heap.history();
             rows += machine.rowCount();
             rowBytes += machine.rowBytes();
+            openPayloads += machine.openPayloadBytes();
+            historyPayloads += machine.historyPayloadBytes();
             count += heap.pipelines();
         }
         share.set(Use.BACKLOG, held);
@@ -55,6 +59,7 @@ final class MachineHeap {
         share.set(Use.HISTORY, history);
         share.set(Use.CACHE, 0);
         share.setRows(rows, rowBytes);
+        share.setPayloads(openPayloads, historyPayloads, count);
         countPipelines(closed ? 0 : count);
     }
 

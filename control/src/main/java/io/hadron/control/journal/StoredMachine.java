@@ -89,4 +89,14 @@ public interface StoredMachine {
     default long rowBytes() {
         return 0;
     }
+
+    /** Returns the size of the records that unfinished work keeps in the log. */
+    default long openPayloadBytes() {
+        return 0;
+    }
+
+    /** Returns the size of the records that finished work keeps in the log. */
+    default long historyPayloadBytes() {
+        return 0;
+    }
 }

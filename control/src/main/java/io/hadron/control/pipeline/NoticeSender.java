@@ -49,7 +49,11 @@ final class NoticeSender {
     }
 
     void run(PipelineView view) {
-        if (!busy && view.pipeline.notices.size() > 0 && !writer.pace.waits()) {
+        // A notice only refers to its payloads, whereas its record would be a further copy.
+        if (!busy
+                && view.pipeline.notices.size() > 0
+                && !view.hasBlockedReports()
+                && !writer.pace.waits()) {
             busy = true;
             int count = view.pipeline.notices.size();
             writer.hurry();

@@ -7,6 +7,7 @@ import io.hadron.control.stream.ProduceAnswer;
 import io.hadron.control.stream.ProduceCall;
 import io.hadron.core.machine.Invariant;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.partition.AckLevel;
 import io.hadron.core.partition.AppendRefusal;
 import io.hadron.core.partition.BatchInfo;
@@ -16,6 +17,7 @@ import io.hadron.core.pipeline.state.PayloadRef;
 import io.hadron.core.pipeline.state.PendingOutput;
 import io.hadron.core.text.Plural;
 import io.hadron.proto.ErrorCode;
+import io.hadron.proto.FailureCause;
 import io.hadron.proto.batch.BatchView;
 import io.hadron.proto.batch.ProducerStamp;
 import io.hadron.proto.wire.Failure;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -339,6 +342,22 @@ final class OutputSender {
         for (OutputLane lane : writer.view.lanes()) {
             ways.computeIfAbsent(lane, Way::new).sendMore();
         }
+    }
+
+    /**
+     * Returns the streams that refuse outputs because of a disk quota. A first refusal does not
+     * count, since only a repeated batch may use the quota's margin.
+     */
+    Set<QualifiedName> fullStreams() {
+        Set<QualifiedName> full = new TreeSet<>();
+        for (Way way : ways.values()) {
+            if (way.failures > 1
+                    && way.problem != null
+                    && way.problem.getCause().equals(FailureCause.DISK_QUOTA.name())) {
+                full.add(way.lane.stream());
+            }
+        }
+        return full;
     }
 
     private static boolean isRefusal(Failure failure) {

@@ -304,7 +304,9 @@ public final class PipelineTerm {
             }
         }
         if (!held) {
-            writer.step(new PipelineInput.OfferTasks(TASKS_PER_TURN, partition.heap().listRoom()));
+            writer.step(
+                    new PipelineInput.OfferTasks(
+                            TASKS_PER_TURN, partition.heap().listRoom(), outputs.fullStreams()));
         }
         long limitMs = limits.endTurn();
         outputs.run();

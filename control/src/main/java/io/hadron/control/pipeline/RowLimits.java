@@ -47,6 +47,10 @@ record RowLimits(ObjectId id, PipelineWriter writer) {
 
     /** Returns why no further instance may start, with the remedy; or null. */
     @Nullable String lackOfDisk(PipelineView view) {
+        if (DiskAllowance.isUsedUp(id, writer) && allowsScout(view)) {
+            return "the events and outputs of the namespace's open instances take more than its"
+                    + " disk quota. Raise the quota, start workers, or cancel instances";
+        }
         if (view.rows() == 0 && !view.triggerIds().exceedHeap()) {
             return null;
         }

@@ -66,6 +66,7 @@ final class StartPump implements InputReader.Receiver {
     private final IdHorizon horizon;
     private final RowLimits rows;
     private final StartRoom room;
+    private final DiskAllowance disk;
     private final IdBackfill backfill;
     private final NoticeSender notices;
     private final CallReminders reminders;
@@ -95,6 +96,7 @@ final class StartPump implements InputReader.Receiver {
         this.hold = new TransactionHold(partition);
         this.rows = new RowLimits(id, writer);
         this.room = new StartRoom(id, writer, rows);
+        this.disk = new DiskAllowance(writer);
         this.horizon = new IdHorizon(id, writer);
         this.backfill = new IdBackfill(id, writer);
         this.notices = new NoticeSender(id, writer);
@@ -194,7 +196,8 @@ final class StartPump implements InputReader.Receiver {
     }
 
     private void pump(PipelineView view) {
-        writer.step(new PipelineInput.ShortenHistory(id, view.historyWithin(part(HISTORY_SHARE))));
+        int kept = Math.min(view.historyWithin(part(HISTORY_SHARE)), disk.historyKept(view));
+        writer.step(new PipelineInput.ShortenHistory(id, kept));
         if (view.graph().revision() != revision || view.pipeline.dedupeMs() != dedupeMs) {
             revision = view.graph().revision();
             dedupeMs = view.pipeline.dedupeMs();

@@ -57,7 +57,7 @@ record StartRoom(ObjectId id, PipelineWriter writer, RowLimits rows) {
      * one.
      */
     int of(PipelineView view) {
-        if (rows.lackOfDisk(view) != null) {
+        if (view.isHeldByOutputs() || rows.lackOfDisk(view) != null) {
             return 0;
         }
         long own = view.openBytes();
@@ -67,6 +67,7 @@ record StartRoom(ObjectId id, PipelineWriter writer, RowLimits rows) {
 
     private boolean isHeld(PipelineView view) {
         return view.room() > 0
+                && !view.isHeldByOutputs() // the sender of outputs names the cause
                 && of(view) == 0
                 && (view.head() < writer.partition.log().committedEnd()
                         || !view.undecided().isEmpty());

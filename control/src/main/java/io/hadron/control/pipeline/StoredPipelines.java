@@ -151,4 +151,14 @@ final class StoredPipelines implements StoredMachine {
     public long rowBytes() {
         return machine.view().rowBytes();
     }
+
+    @Override
+    public long openPayloadBytes() {
+        return machine.view().openPayloadBytes();
+    }
+
+    @Override
+    public long historyPayloadBytes() {
+        return machine.view().historyPayloadBytes();
+    }
 }

@@ -34,9 +34,14 @@ public final class DiskQuotas {
      * @param fullAtBytes the smallest measured use since the namespace became full. The margin
      *     begins there, so a quota far below the use does not stop accepted work
      */
-    private record Use(long bytes, long fullAtBytes) {}
+    private record Use(long bytes, long measuredBytes, long fullAtBytes) {
+        /** Until a measurement finds the namespace full, this node's own appends use the margin. */
+        long marginFrom(DataSize quota) {
+            return fullAtBytes == NOT_FULL ? Math.max(measuredBytes, quota.bytes()) : fullAtBytes;
+        }
+    }
 
-    private static final Use UNUSED = new Use(0, NOT_FULL);
+    private static final Use UNUSED = new Use(0, 0, NOT_FULL);
 
     private final Map<ObjectId, Use> uses = new ConcurrentHashMap<>();
 
@@ -51,6 +56,7 @@ public final class DiskQuotas {
                 (_, before) ->
                         new Use(
                                 bytes,
+                                bytes,
                                 bytes < quota.bytes()
                                         ? NOT_FULL
                                         : Math.min(
@@ -60,7 +66,7 @@ public final class DiskQuotas {
 
     /** Begins the margin of a full namespace at its quota, so that a restart brings no new one. */
     void measuredAtStart(ObjectId namespace, long bytes, DataSize quota) {
-        uses.put(namespace, new Use(bytes, bytes < quota.bytes() ? NOT_FULL : quota.bytes()));
+        uses.put(namespace, new Use(bytes, bytes, bytes < quota.bytes() ? NOT_FULL : quota.bytes()));
     }
 
     void keepOnly(Set<ObjectId> namespaces) {
@@ -79,8 +85,8 @@ public final class DiskQuotas {
         if (namespace != null && namespace.maxDisk() != null && counts(stream)) {
             uses.merge(
                     namespace.id(),
-                    new Use(bytes, NOT_FULL),
-                    (before, more) -> new Use(before.bytes() + more.bytes(), before.fullAtBytes()));
+                    new Use(bytes, 0, NOT_FULL),
+                    (before, more) -> new Use(before.bytes() + more.bytes(), before.measuredBytes(), before.fullAtBytes()));
         }
     }
 
@@ -102,7 +108,7 @@ public final class DiskQuotas {
             return null;
         }
         boolean inMargin =
-                use.bytes() - use.fullAtBytes() < Math.max(LEAST_MARGIN_BYTES, quota.bytes() / 4);
+                use.bytes() - use.marginFrom(quota) < Math.max(LEAST_MARGIN_BYTES, quota.bytes() / 4);
         if (inMargin && (tracksWork(stream) || finishes.getAsBoolean())) {
             return null;
         }

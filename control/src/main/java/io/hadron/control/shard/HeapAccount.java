@@ -69,12 +69,22 @@ public final class HeapAccount {
 
     private volatile boolean partial;
 
+    /**
+     * The records that pipelines keep in their logs.
+     *
+     * @param pipelines each counts once for each of its partitions
+     */
+    public record Payloads(long openBytes, long historyBytes, long pipelines) {}
+
     /** The bytes of all replicas of one namespace. */
     private static final class Tenant {
         final AtomicLongArray used = new AtomicLongArray(USES);
 
         final AtomicLong rows = new AtomicLong();
         final AtomicLong rowBytes = new AtomicLong();
+        final AtomicLong openPayloads = new AtomicLong();
+        final AtomicLong historyPayloads = new AtomicLong();
+        final AtomicLong pipelines = new AtomicLong();
 
         /** Guarded by the map's lock for the namespace. */
         int replicas;
@@ -89,6 +99,9 @@ public final class HeapAccount {
         private long sum;
         private long rows;
         private long rowBytes;
+        private long openPayloads;
+        private long historyPayloads;
+        private int ownPipelines;
         private boolean closed;
 
         private Share(long group, NamespaceName namespace) {
@@ -157,6 +170,25 @@ public final class HeapAccount {
             }
         }
 
+        /** Counts the records that the replica's pipelines keep in its log. */
+        public void setPayloads(long openBytes, long historyBytes, int count) {
+            if (!closed && (count + ownPipelines > 0 || openBytes != openPayloads)) {
+                tenant.openPayloads.addAndGet(openBytes - openPayloads);
+                tenant.historyPayloads.addAndGet(historyBytes - historyPayloads);
+                tenant.pipelines.addAndGet(count - ownPipelines);
+                openPayloads = openBytes;
+                historyPayloads = historyBytes;
+                ownPipelines = count;
+            }
+        }
+
+        public Payloads namespacePayloads() {
+            return new Payloads(
+                    tenant.openPayloads.get(),
+                    tenant.historyPayloads.get(),
+                    tenant.pipelines.get());
+        }
+
         public long namespaceRowBytes() {
             return tenant.rowBytes.get();
         }
@@ -185,6 +217,7 @@ public final class HeapAccount {
                     set(use, 0);
                 }
                 setRows(0, 0);
+                setPayloads(0, 0, 0);
                 replicas.decrementAndGet();
                 tenants.computeIfPresent(
                         namespace, (_, left) -> --left.replicas == 0 ? null : left);

@@ -85,7 +85,12 @@ public final class PartitionHeap {
         return share.namespaceRowBytes();
     }
 
-    /** Tells whether the heap could not hold those instances, at this size for each. */
+    /** Returns the records that the pipelines of the namespace keep on this node. */
+    public HeapAccount.Payloads namespacePayloads() {
+        return share.namespacePayloads();
+    }
+
+    /** Tells whether the heap could not hold the resting instances, at this size for each. */
     public boolean rowsExceedHeap(long instanceBytes) {
         return share.rowsExceed(heapBytes(), instanceBytes);
     }

@@ -61,6 +61,9 @@ class DiskQuotasTest {
         quotas.measured(id, spent, QUOTA);
         assertThat(takes(true)).as("a restart brings no new margin").rejects("s");
         quotas.measured(id, 0, QUOTA);
+        quotas.appended(state, QualifiedName.parse("s"), (int) spent);
+        assertThat(takes(true)).as("the margin ends before the next measurement").rejects("s");
+        quotas.measured(id, 0, QUOTA);
 
         quotas.measured(id, 1L << 40, QUOTA);
         assertThat(takes(false))

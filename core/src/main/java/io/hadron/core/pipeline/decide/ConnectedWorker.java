@@ -105,7 +105,7 @@ public final class ConnectedWorker {
         return queue == null
                         || queue.due().isEmpty()
                         || pool.pipeline.limitOf(pool.stage) != null
-                        || state.outputs.holdsBack(queue.due().first().spec())
+                        || state.outputs.holdsBack(pool.pipeline, queue.due().first().spec())
                 ? 0
                 : queue.due().size();
     }

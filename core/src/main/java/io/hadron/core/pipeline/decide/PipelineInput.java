@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -117,8 +118,17 @@ public sealed interface PipelineInput {
      */
     record EndBackOffs(ObjectId pipeline, long untilMs) implements PipelineInput {}
 
-    /** Gives tasks to the workers that have room, about {@code most} at most. */
-    record OfferTasks(int most, ListHeapBudget lists) implements PipelineInput {}
+    /**
+     * Gives tasks to the workers that have room, about {@code most} at most.
+     *
+     * @param full the streams that refuse outputs because of a disk quota
+     */
+    record OfferTasks(int most, ListHeapBudget lists, Set<QualifiedName> full)
+            implements PipelineInput {
+        public OfferTasks(int most, ListHeapBudget lists) {
+            this(most, lists, Set.of());
+        }
+    }
 
     /**
      * Adds a worker that holds up to {@code window} tasks. It is refused if the pipeline is

@@ -96,7 +96,10 @@ public final class PipelineLeader {
         switch (input) {
             case PipelineInput.Report in -> step = attempts.report(in);
             case PipelineInput.GiveBack in -> attempts.giveBack(in.worker(), in.token());
-            case PipelineInput.OfferTasks in -> step = offers.offer(in.most(), in.lists());
+            case PipelineInput.OfferTasks in -> {
+                state.outputs.noteFull(in.full());
+                step = offers.offer(in.most(), in.lists());
+            }
             case PipelineInput.EndBackOffs in -> offers.endBackOffs(in.pipeline(), in.untilMs());
             case PipelineInput.TimePassed in -> {
                 clock.wallAhead(in.wallAheadMs());

@@ -104,7 +104,7 @@ final class TaskDispatcher {
         permits.use(offerDue(pool, queue, permits.permits(), ready, tasks));
         if (permits.permits() > 0
                 || queue.due().isEmpty()
-                || state.outputs.holdsBack(queue.due().first().spec())) {
+                || state.outputs.holdsBack(pool.pipeline, queue.due().first().spec())) {
             return 0;
         }
         // A worker that has just got tasks will soon be ready again.
@@ -128,7 +128,7 @@ final class TaskDispatcher {
         while (count < most
                 && unserved < pool.workers.size()
                 && !queue.due().isEmpty()
-                && !state.outputs.holdsBack(queue.due().first().spec())
+                && !state.outputs.holdsBack(pool.pipeline, queue.due().first().spec())
                 && lists.admits(pool.pipeline, queue)
                 && (worker = pool.next()) != null) {
             StageRun run = ready == null || ready.contains(worker) ? firstFor(worker, queue) : null;
@@ -285,7 +285,7 @@ final class TaskDispatcher {
             if (offer.isLive()
                     && (age >= STEAL_MS || !offer.passed.isEmpty())
                     && (offer.bytes != PipelineLimits.HUGE_TASK_WEIGHT || age >= HUGE_STEAL_MS)
-                    && !state.outputs.holdsBack(offer.run.spec())) {
+                    && !state.outputs.holdsBack(pool.pipeline, offer.run.spec())) {
                 old.add(offer);
             }
         }

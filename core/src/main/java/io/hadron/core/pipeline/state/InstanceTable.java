@@ -67,6 +67,9 @@ public final class InstanceTable {
     int waiting;
     long historyBytes;
 
+    /** The full size of the history's payloads. */
+    public long historyPayloadBytes;
+
     /** Estimates of the heap for all instances, and for the ended ones. */
     long heapBytes;
 
@@ -376,7 +379,7 @@ public final class InstanceTable {
                 history.remove(instance);
                 unfinished -= instance.phase == InstancePhase.DEAD_LETTERED ? 1 : 0;
                 letters.remove(instance);
-                historyBytes -= instance.storedBytes();
+                instance.blobs().forEach(blob -> countHistory(blob, -1));
                 historyHeapBytes -= instance.heapBytes();
             }
             case BEHIND_KEY -> behindKey--;
@@ -404,12 +407,17 @@ public final class InstanceTable {
                 if (instance.phase == InstancePhase.DEAD_LETTERED && instance.flow != null) {
                     letters.add(instance);
                 }
-                historyBytes += instance.storedBytes();
+                instance.blobs().forEach(blob -> countHistory(blob, 1));
                 historyHeapBytes += instance.heapBytes();
             }
             case BEHIND_KEY -> behindKey++;
             case PARKED -> {}
         }
+    }
+
+    void countHistory(PayloadRef blob, int sign) {
+        historyBytes += sign * blob.historyBytes();
+        historyPayloadBytes += (long) sign * blob.size();
     }
 
     /** Adds an instance of a snapshot. */

@@ -21,6 +21,7 @@ public final class NoticeQueue {
     private final Deque<InstanceNotice> notices = new ArrayDeque<>(0);
     private final PayloadRefCounts payloads;
     private long heapBytes;
+    private long payloadBytes;
 
     NoticeQueue(PayloadRefCounts payloads) {
         this.payloads = payloads;
@@ -38,9 +39,14 @@ public final class NoticeQueue {
         return heapBytes;
     }
 
+    long payloadBytes() {
+        return payloadBytes;
+    }
+
     void add(InstanceNotice notice) {
         notice.blobs().forEach(payloads::hold);
         heapBytes += notice.heapBytes();
+        payloadBytes += notice.payloadBytes();
         notices.add(notice);
     }
 
@@ -49,6 +55,7 @@ public final class NoticeQueue {
         InstanceNotice oldest = notices.remove();
         oldest.blobs().forEach(payloads::release);
         heapBytes -= oldest.heapBytes();
+        payloadBytes -= oldest.payloadBytes();
         return oldest;
     }
 
@@ -78,6 +85,10 @@ public final class NoticeQueue {
             long offset, UUID work, int hops, NoticeBody body, List<PayloadRef> blobs) {
         long heapBytes() {
             return 400 + 28L * blobs.size();
+        }
+
+        long payloadBytes() {
+            return blobs.stream().mapToLong(PayloadRef::size).sum();
         }
 
         void write(ByteWriter out, Consumer<PayloadRef> writer) {

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
@@ -33,6 +34,12 @@ public final class OutputLanes {
     private final Map<QualifiedName, Long> unplaced = new TreeMap<>();
     private final Map<ObjectId, Long> heapBytes = new TreeMap<>();
     private final List<OutputLane.Batch> open = new ArrayList<>();
+
+    /** For each pipeline, the number of its dead letters and notices, by stream. */
+    private final Map<ObjectId, Map<QualifiedName, Integer>> reports = new TreeMap<>();
+
+    /** The streams that a disk quota closes to this leader's outputs. Not stored. */
+    private Set<QualifiedName> full = Set.of();
 
     OutputLanes(PayloadRefCounts payloads) {
         this.payloads = payloads;
@@ -75,7 +82,19 @@ public final class OutputLanes {
         payloads.hold(output.blob());
         unplaced.merge(lane.stream, (long) output.blob().size(), Long::sum);
         heapBytes.merge(output.ref().pipeline(), output.heapBytes(), Long::sum);
+        countReport(lane, output, 1);
         busy.put(lane.target, lane);
+    }
+
+    private void countReport(OutputLane lane, PendingOutput output, int change) {
+        if (output.letter() != null || output.run() == PendingOutput.NOTICE) {
+            Map<QualifiedName, Integer> counts =
+                    reports.computeIfAbsent(output.ref().pipeline(), _ -> new TreeMap<>());
+            counts.merge(lane.stream, change, (a, b) -> a + b == 0 ? null : a + b);
+            if (counts.isEmpty()) {
+                reports.remove(output.ref().pipeline());
+            }
+        }
     }
 
     void seal(long logOffset) {
@@ -92,6 +111,7 @@ public final class OutputLanes {
         OutputLane.Batch batch = lane.batches.remove();
         for (PendingOutput output : batch.outputs) {
             payloads.release(output.blob());
+            countReport(lane, output, -1);
             heapBytes.merge(
                     output.ref().pipeline(),
                     -output.heapBytes(),
@@ -110,16 +130,38 @@ public final class OutputLanes {
         return heapBytes.getOrDefault(pipeline, 0L);
     }
 
-    /** Tells whether the stage must wait because one of its streams does not take its outputs. */
-    public boolean holdsBack(StageSpec stage) {
+    public void noteFull(Set<QualifiedName> streams) {
+        full = streams;
+    }
+
+    private boolean isBlocked(QualifiedName stream) {
+        return full.contains(stream)
+                || unplaced.getOrDefault(stream, 0L) >= PipelineLimits.UNPLACED_BYTES;
+    }
+
+    /** Tells whether the stage must wait because a stream does not take what it would cause. */
+    public boolean holdsBack(PartitionPipeline pipeline, StageSpec stage) {
         for (StageSpec.Output output : stage.outputs()) {
-            if (output.stream() != null
-                    && unplaced.getOrDefault(output.stream(), 0L)
-                            >= PipelineLimits.UNPLACED_BYTES) {
+            if (output.stream() != null && isBlocked(output.stream())) {
                 return true;
             }
         }
-        return false;
+        return holdsBack(pipeline);
+    }
+
+    /**
+     * Tells whether the whole pipeline must wait. Any start, task or time limit may cause a further
+     * dead letter or notice.
+     */
+    public boolean holdsBack(PartitionPipeline pipeline) {
+        return pipeline.notices.payloadBytes() >= PipelineLimits.UNPLACED_BYTES
+                || blocksReports(pipeline.id);
+    }
+
+    /** Tells whether dead letters or notices of a pipeline wait for a stream that takes none. */
+    public boolean blocksReports(ObjectId pipeline) {
+        Map<QualifiedName, Integer> counts = reports.get(pipeline);
+        return counts != null && counts.keySet().stream().anyMatch(this::isBlocked);
     }
 
     /**

@@ -128,13 +128,21 @@ public final class PayloadRefCounts {
      * log is much larger than the payloads that keep it from being trimmed.
      */
     public long moveBelow(long slackBytes) {
-        long allowed =
-                slackBytes + 4 * (liveBytes + onDisk.stream().mapToLong(RowPayloads::bytes).sum());
+        long allowed = slackBytes + 4 * bytes();
         Span oldest = oldest();
         boolean wasteful = oldest != null && position - oldest.position > allowed;
         // A busy log is soon trimmed anyway. A quiet one has little to move.
         boolean purges = purgeBelow > 0 && !canPurge() && allowed <= slackBytes + slackBytes / 2;
         return Math.max(wasteful ? position - allowed / 2 : 0, purges ? purgeBelow : 0);
+    }
+
+    /** Returns the size of all payloads that are needed. One that is held twice counts twice. */
+    public long bytes() {
+        long bytes = liveBytes;
+        for (RowPayloads rows : onDisk) {
+            bytes += rows.bytes();
+        }
+        return bytes;
     }
 
     /** Asks for a payload that is no longer needed to leave the log. */

@@ -438,14 +438,6 @@ public final class PipelineInstance {
         }
     }
 
-    long storedBytes() {
-        long bytes = 0;
-        for (PayloadRef blob : blobs()) {
-            bytes += blob.historyBytes();
-        }
-        return bytes;
-    }
-
     /** Estimates the heap for the instance, without the runs of its unfinished stages. */
     long heapBytes() {
         if (flow != null) {

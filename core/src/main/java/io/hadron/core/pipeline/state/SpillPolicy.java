@@ -66,13 +66,14 @@ public final class SpillPolicy {
     }
 
     /**
-     * Tells whether the pipeline's rows must not become further dead letters, which wait in the
-     * heap.
+     * Tells whether the pipeline's instances must not become further dead letters and notices,
+     * which wait in the heap and in the log.
      */
     public boolean awaitsOutputs(PartitionPipeline pipeline) {
-        return pipeline.instances.rows.size() > 0
-                && state.outputs.heapBytes(pipeline.id) + pipeline.notices.heapBytes()
-                        > state.rows.budget().stepBytes();
+        return state.outputs.holdsBack(pipeline)
+                || (pipeline.instances.rows.size() > 0
+                        && state.outputs.heapBytes(pipeline.id) + pipeline.notices.heapBytes()
+                                > state.rows.budget().stepBytes());
     }
 
     public boolean mayRead() {

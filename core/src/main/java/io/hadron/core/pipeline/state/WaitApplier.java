@@ -197,7 +197,7 @@ public final class WaitApplier {
                 pipeline.packing.close();
                 continue;
             }
-            pipeline.instances.historyBytes += instance.phase.isEnded() ? blob.historyBytes() : 0;
+            pipeline.instances.countHistory(blob, instance.phase.isEnded() ? 1 : 0);
             mailbox.mail.add(
                     new Mail(payloads.hold(blob), event.dueMs(), event.truncated(), matches));
             pipeline.instances.note(instance, note);

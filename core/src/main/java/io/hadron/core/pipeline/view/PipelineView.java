@@ -331,6 +331,16 @@ public final class PipelineView {
         return unplacedOutputs().count() + pipeline.notices.size();
     }
 
+    /** See {@link OutputLanes#holdsBack(PartitionPipeline)}. */
+    public boolean isHeldByOutputs() {
+        return outputs.holdsBack(pipeline);
+    }
+
+    /** See {@link OutputLanes#blocksReports}. */
+    public boolean hasBlockedReports() {
+        return outputs.blocksReports(pipeline.id);
+    }
+
     /** Tells whether a call, an answer or an end event is on its way to its stream. */
     public boolean hasUnplacedNotices() {
         return pipeline.notices.size() > 0

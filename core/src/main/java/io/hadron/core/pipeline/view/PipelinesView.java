@@ -237,6 +237,29 @@ public final class PipelinesView {
         return state.spillPolicy.mayRead();
     }
 
+    /** Returns the size of the events and outputs that the ended instances keep in the log. */
+    public long historyPayloadBytes() {
+        long bytes = 0;
+        for (PartitionPipeline pipeline : state.pipelines().values()) {
+            bytes += pipeline.instances.historyPayloadBytes;
+        }
+        return bytes;
+    }
+
+    /** As {@link #historyPayloadBytes}, for open instances, and for outputs on their way. */
+    public long openPayloadBytes() {
+        return Math.max(0, state.payloads.bytes() - historyPayloadBytes());
+    }
+
+    /** Estimates one pipeline's part of {@link #openPayloadBytes}, by its open instances. */
+    public long openPayloadBytes(ObjectId id) {
+        long all = 0;
+        for (PartitionPipeline pipeline : state.pipelines().values()) {
+            all += pipeline.instances.open();
+        }
+        return openPayloadBytes() / Math.max(1, all) * state.require(id).instances.open();
+    }
+
     /** Returns the sum of {@link PipelineView#rows}. */
     public long rows() {
         long count = 0;
