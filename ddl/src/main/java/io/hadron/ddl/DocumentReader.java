@@ -2,6 +2,7 @@ package io.hadron.ddl;
 
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
+import io.hadron.core.cluster.planner.ChangeHeap;
 import io.hadron.core.cluster.planner.SystemDocuments;
 import io.hadron.core.fields.KindDefinition;
 import io.hadron.core.fields.StreamFields;
@@ -39,9 +40,17 @@ final class DocumentReader {
     private final List<DesiredObject> documents = new ArrayList<>();
     private final List<ObjectRef> broken = new ArrayList<>();
 
-    DocumentReader(NamespaceName defaultNamespace, Problems problems) {
+    /** The heap that further documents may take; negative once they have exceeded it. */
+    private long freeBytes;
+
+    DocumentReader(NamespaceName defaultNamespace, Problems problems, long freeBytes) {
+        this.freeBytes = freeBytes;
         this.defaultNamespace = defaultNamespace;
         this.problems = problems;
+    }
+
+    boolean hasExceededHeap() {
+        return freeBytes < 0;
     }
 
     List<DesiredObject> documents() {
@@ -120,6 +129,10 @@ final class DocumentReader {
                         problems.add(found.code(), found.place(), found.message(), found.advice()));
         if (problems.count() == before && object.isPresent()) {
             documents.add(object.get());
+            freeBytes -= ChangeHeap.of(object.get());
+            if (hasExceededHeap()) {
+                problems.stop();
+            }
         } else {
             ref.ifPresent(broken::add);
         }

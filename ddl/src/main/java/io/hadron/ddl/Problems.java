@@ -11,6 +11,7 @@ import java.util.List;
 final class Problems {
     private final List<Problem> found = new ArrayList<>();
     private int count;
+    private boolean stopped;
 
     Problem add(ProblemCode code, Place place, String message, String advice) {
         var problem = new Problem(code, place, message, advice);
@@ -33,7 +34,12 @@ final class Problems {
     }
 
     boolean isFull() {
-        return count >= DdlLimits.MAX_PROBLEMS;
+        return stopped || count >= DdlLimits.MAX_PROBLEMS;
+    }
+
+    /** Ends the reading. */
+    void stop() {
+        stopped = true;
     }
 
     /**

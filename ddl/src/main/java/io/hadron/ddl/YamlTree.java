@@ -42,7 +42,8 @@ public final class YamlTree {
                         .setBufferSize(Math.max(1024, source.text().length() / 8))
                         .build();
         this.parser = new ParserImpl(settings, new StreamReader(settings, source.text()));
-        this.file = source.name();
+        // Otherwise each place would have its own copy of a name that needs cleaning.
+        this.file = new Place(source.name(), 0, 0).file();
         this.linesBefore = linesBefore;
         this.strict = strict;
         this.lastSeenLine = linesBefore + 1;
@@ -87,7 +88,7 @@ public final class YamlTree {
         try {
             while (parser.hasNext()) {
                 if (next().getEventId() == Event.ID.DocumentStart) {
-                    parts = 0;
+                    // Documents that only "..." divides are in memory together, so their parts add up.
                     roots.accept(value(next(), 0));
                 }
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -169,6 +170,23 @@ class DdlParserTest {
         assertThat(broken.documents()).isEmpty();
         assertThat(broken.problems()).hasSizeBetween(1_000, 1_001);
         assertThat(codes("---\n".repeat(1_000_000))).containsExactly(ProblemCode.TOO_LARGE);
+    }
+
+    @Test
+    void theHeapBoundsTheWorkThatShortDocumentsCause() {
+        String pipeline =
+                "--- {kind: Pipeline, metadata: {name: p}, spec: {input: s, stages: [%s]}}\n"
+                        .formatted("{name: a},".repeat(100));
+        for (String text : List.of(pipeline.repeat(3_000), "#\n".repeat(1_000_000))) {
+            DdlResult result =
+                    DdlParser.parse(
+                            List.of(new SourceFile("a.yaml", text)), NamespaceName.DEFAULT, 64 << 20);
+            assertThat(result.documents()).isEmpty();
+            assertThat(result.problems())
+                    .singleElement()
+                    .asString()
+                    .contains("a quarter of the heap of 64 MiB", "in parts");
+        }
     }
 
     @Test

@@ -16,6 +16,8 @@
  *   <li><b>open requests and channels</b>: one for each 2 KiB of heap, beyond eight of a
  *       connection. By team; {@code OVERLOADED}.
  *   <li><b>requests about objects and status</b>: 256 at a time. By team; {@code OVERLOADED}.
+ *   <li><b>heap for changes and lists of objects</b>: 1/3 of the heap, and 1/4 for one request. By
+ *       team; a request waits for ten seconds, and then gets {@code OVERLOADED}.
  *   <li><b>turns</b>: one change of the schema; over HTTP 4 large listings, 32 small ones, and
  *       reads of 10,000 partitions. Waiting teams alternate.
  *   <li><b>open transactions</b>: 100,000 for each controller. By team, with 256 even in a full
@@ -57,6 +59,8 @@
  *   <li><b>configs of Kafka's groups</b>: 10,000 groups. By namespace, with a reserve; {@code
  *       POLICY_VIOLATION}.
  *   <li><b>heap for partitions and groups</b>: the heap of each node. With several namespaces, the
+ *       last eighth is the reserve; {@code LIMIT_EXCEEDED}.
+ *   <li><b>stages, types and labels</b>: 1/16 of the smallest heap. With several namespaces, the
  *       last eighth is the reserve; {@code LIMIT_EXCEEDED}.
  *   <li><b>room for sessions</b>: 100,000 tokens and sessions in the cluster, in 1/4 of the
  *       smallest heap, at most 72 MiB. By issuer, user or token; the last eighth is the reserve;

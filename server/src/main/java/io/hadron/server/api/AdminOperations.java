@@ -57,6 +57,7 @@ public final class AdminOperations {
             TABLE.row("PLAN", ChangeRequest.parser())
                     .reading(SchemaRequestParser::documents)
                     .needs(SchemaRequestParser.Documents::needs)
+                    .hasDocuments()
                     .unaudited()
                     .blocking((node, call) -> {
                         ChangeResponse plan = node.changes.plan(call.request());
@@ -68,6 +69,7 @@ public final class AdminOperations {
             TABLE.row("APPLY", ChangeRequest.parser())
                     .reading(SchemaRequestParser::documents)
                     .needs(SchemaRequestParser.Documents::needs)
+                    .hasDocuments()
                     .revoking((node, call) -> {
                         new LeftoverCheck(node.changes.fresh(), call.guard())
                                 .require(call.request());
@@ -78,6 +80,7 @@ public final class AdminOperations {
     public static final Unary<ChangeRequest, ChangeResponse> LINT =
             TABLE.row("LINT", ChangeRequest.parser())
                     .needs(Needs.EVERY_CALLER)
+                    .hasDocuments()
                     .unaudited()
                     .blocking((node, call) -> node.schema.lint(call.request()));
 

@@ -19,6 +19,7 @@ import io.hadron.server.api.access.RolePolicy;
 import io.hadron.server.api.access.WouldRefuse;
 import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.api.group.HoldSurvey;
+import io.hadron.server.api.schema.SchemaMemory;
 import io.hadron.server.api.schema.SystemStreamCreator;
 import io.hadron.server.audit.AuditQueue;
 import io.hadron.server.cluster.ClusterSight;
@@ -26,6 +27,7 @@ import io.hadron.server.cluster.Membership;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.quota.Quotas;
 import io.hadron.server.topic.TopicRouter;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -55,6 +57,8 @@ public final class Api {
     private final Map<Function<NodeParts, ?>, Object> built = new HashMap<>();
     private final Admissions admissions;
     final Shares waiting = new Shares(MAX_WAITING);
+    final SchemaMemory memory =
+            new SchemaMemory(Runtime.getRuntime().maxMemory(), Duration.ofSeconds(10));
     private final Set<ApiConnection> connections = ConcurrentHashMap.newKeySet();
     private final WouldRefuse wouldRefuse = new WouldRefuse(System::currentTimeMillis);
     private final AtomicReference<Policy> checked = new AtomicReference<>(Policy.OPEN);

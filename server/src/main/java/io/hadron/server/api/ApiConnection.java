@@ -19,6 +19,7 @@ import io.hadron.server.api.access.Guard;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.calls.RequestFailure;
+import io.hadron.server.api.schema.SchemaMemory;
 import io.hadron.server.quota.ConnectionQuota;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -107,7 +108,11 @@ public final class ApiConnection implements AutoCloseable {
             Unary<Q, A> operation, Steps<Q, R, A> steps, Input<Q> input, Reply<A> client) {
         Reply<A> reply = client;
         boolean takenOver = false;
-        try {
+        try (SchemaMemory.Lease memory =
+                operation.mode == Mode.BLOCKING ? api.memory.open(team) : null) {
+            if (memory != null && operation.has(Operation.Trait.HAS_DOCUMENTS)) {
+                memory.fitText(input.encodedBytes());
+            }
             R request = steps.check().reading().of(input.message());
             Needs needs = steps.check().needs().apply(request);
             AuditSubject.Source subject = steps.check().subject().apply(request, needs);
@@ -120,7 +125,8 @@ public final class ApiConnection implements AutoCloseable {
             checkpoint.require(operation.name(), needs, subject);
             reply = api.handlers.door.watch(guard.caller(), operation, request, subject, client);
             reply = api.handlers.door.watchRecords(guard, request, input, reply);
-            if (operation.mode == Mode.BLOCKING) {
+            if (memory != null) {
+                memory.fit(api.handlers.metadata.get(), request);
                 api.handlers.system.before(request);
             }
             steps.handler().handle(api, new Call<>(this, guard, request, input, reply));

@@ -2,11 +2,14 @@ package io.hadron.server.api;
 
 import io.hadron.control.session.Failures;
 import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.cluster.planner.DocumentDefaults;
 import io.hadron.core.cluster.planner.ReplicaMinimum;
 import io.hadron.core.cluster.planner.StreamDefaults;
+import io.hadron.core.model.Problem;
 import io.hadron.ddl.DdlResult;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.wire.ChangeResponse;
@@ -18,8 +21,10 @@ import io.hadron.server.api.schema.CheckedSchemaChanges;
 import io.hadron.server.api.schema.ControllerCommands;
 import io.hadron.server.api.schema.ScheduleStartTime;
 import io.hadron.server.api.schema.SchemaRequestParser;
+import io.hadron.server.api.schema.SchemaWireCodec;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /** Changes the schema for a caller that may not see or change all of it. On virtual threads. */
 record ChangeAnswers(
@@ -40,13 +45,23 @@ record ChangeAnswers(
             throws RequestFailure, InterruptedException {
         requireNodes(call.request().parsed());
         SchemaRequestParser.Documents documents = storable(call.request());
-        CheckedSchemaChanges.Sender sender = sender(call, documents.parsed().documents());
+        List<DesiredObject> written = documents.parsed().documents();
+        long tried = schema.view().schemaVersion();
+        // The rights of an admin do not depend on the objects. With defaults, only a pinned change
+        // cannot reach a stream that somebody has created meanwhile.
+        CheckedSchemaChanges.Sender small =
+                !defaults.concern(written)
+                                && call.guard().allows(Right.CLUSTER_ADMIN, Target.CLUSTER)
+                        ? commands::send
+                        : pinning(call, written, _ -> false);
+        CheckedSchemaChanges.Sender large = pinning(call, written, version -> version != tried);
         try {
             return call.shown()
                     .of(
                             schema.apply(
                                     withDefaults(documents),
-                                    command -> sender.send(start.corrected(command))));
+                                    command -> small.send(start.corrected(command)),
+                                    command -> large.send(start.corrected(command))));
         } catch (RequestFailure e) {
             throw new RequestFailure(call.shown().of(e.failure()));
         }
@@ -96,26 +111,23 @@ record ChangeAnswers(
                 documents.deletes());
     }
 
-    private CheckedSchemaChanges.Sender sender(
-            Call<SchemaRequestParser.Documents, ?> call, List<DesiredObject> written) {
-        if (defaults.concern(written)) {
-            // Only a pinned change cannot reach a stream that somebody has created meanwhile.
-            return command ->
-                    checked.send(
-                            call.connection().team(),
-                            command,
-                            () -> check(call),
-                            pinned -> commands.send(refilled(pinned, command.changes(), written)));
-        }
-        // The rights of an admin do not depend on the objects.
-        return call.guard().allows(Right.CLUSTER_ADMIN, Target.CLUSTER)
-                ? commands::send
-                : command ->
-                        checked.send(
-                                call.connection().team(),
-                                command,
-                                () -> check(call),
-                                commands::send);
+    /**
+     * @param triesAgain tells for a schema version whether the heaps must be checked again
+     */
+    private CheckedSchemaChanges.Sender pinning(
+            Call<SchemaRequestParser.Documents, ?> call,
+            List<DesiredObject> written,
+            LongPredicate triesAgain) {
+        return command ->
+                checked.send(
+                        call.connection().team(),
+                        command,
+                        () -> check(call, command, triesAgain),
+                        pinned ->
+                                commands.send(
+                                        defaults.concern(written)
+                                                ? refilled(pinned, command.changes(), written)
+                                                : pinned));
     }
 
     /**
@@ -136,11 +148,19 @@ record ChangeAnswers(
                 pinned.timeMs());
     }
 
-    private long check(Call<SchemaRequestParser.Documents, ?> call)
+    private long check(
+            Call<SchemaRequestParser.Documents, ?> call,
+            MetadataCommand command,
+            LongPredicate triesAgain)
             throws RequestFailure, InterruptedException {
-        long version = fresh.fresh().schemaVersion();
+        MetadataView view = fresh.fresh();
         call.checkpoint().require(AdminOperations.APPLY.name(), call.request().needs());
-        return version;
+        List<Problem> refusals =
+                triesAgain.test(view.schemaVersion()) ? HeapNeed.refusals(view, command) : List.of();
+        if (!refusals.isEmpty()) {
+            throw SchemaWireCodec.rejected(refusals);
+        }
+        return view.schemaVersion();
     }
 
     ChangeResponse delete(Call<ChangeSet, ?> call) throws RequestFailure, InterruptedException {

@@ -15,6 +15,11 @@ public interface Input<Q> {
      */
     Q message() throws RequestFailure;
 
+    /** The size of the message before it is decoded; 0 if it is in the heap already. */
+    default int encodedBytes() {
+        return 0;
+    }
+
     /** The batches, valid until {@link #release}. */
     Payload payload();
 

@@ -64,6 +64,7 @@ public abstract sealed class Operation<Q extends MessageLite> {
     }
 
     public enum Trait {
+        HAS_DOCUMENTS,
         FROM_MEMBERS,
         PUBLISHES,
         ONLY_WATCHES

@@ -136,7 +136,9 @@ final class SchemaAnswers {
 
     /** Applies all documents or none. Waits a moment until new partitions serve. */
     ChangeResponse apply(
-            SchemaRequestParser.Documents documents, CheckedSchemaChanges.Sender sender)
+            SchemaRequestParser.Documents documents,
+            CheckedSchemaChanges.Sender small,
+            CheckedSchemaChanges.Sender large)
             throws RequestFailure, InterruptedException {
         DdlResult parsed = documents.parsed();
         if (!parsed.problems().isEmpty()) {
@@ -146,18 +148,27 @@ final class SchemaAnswers {
         if (!refused.isEmpty()) {
             throw SchemaWireCodec.rejected(refused);
         }
-        return commit(SchemaRequestParser.changeSet(documents), sender);
+        return commit(SchemaRequestParser.changeSet(documents), small, large);
     }
 
     ChangeResponse commit(ChangeSet changes, CheckedSchemaChanges.Sender sender)
+            throws RequestFailure, InterruptedException {
+        return commit(changes, sender, sender);
+    }
+
+    /**
+     * @param large sends a change that adds much to the heaps, and must not pass beside another one
+     */
+    private ChangeResponse commit(
+            ChangeSet changes, CheckedSchemaChanges.Sender small, CheckedSchemaChanges.Sender large)
             throws RequestFailure, InterruptedException {
         MetadataView view = metadata.get();
         Plan plan = Planner.plan(view, changes);
         requireReadable(view, changes, plan);
         MetadataCommand.ApplyChangeSet command = command(changes);
-        List<Problem> tooMuch = HeapNeed.refusals(view, command);
-        if (!tooMuch.isEmpty()) {
-            throw SchemaWireCodec.rejected(tooMuch);
+        HeapNeed.Trial trial = HeapNeed.trial(view, command);
+        if (!trial.refusals().isEmpty()) {
+            throw SchemaWireCodec.rejected(trial.refusals());
         }
         Consequences consequences = groups.backlogs().consequences(view, plan);
         List<Problem> refused = new ArrayList<>(consequences.problems());
@@ -166,7 +177,7 @@ final class SchemaAnswers {
             refused.addAll(plan.problems());
             throw SchemaWireCodec.rejected(refused);
         }
-        MetadataOutcome outcome = sender.send(command);
+        MetadataOutcome outcome = (trial.large() ? large : small).send(command);
         return switch (outcome) {
             case MetadataOutcome.ChangeSetApplied applied -> {
                 serving.await(

@@ -99,6 +99,12 @@ public final class TableRow<H, Q extends MessageLite, R> {
         return this;
     }
 
+    /** A blocking request brings documents, and waits for heap before they are decoded. */
+    TableRow<H, Q, R> hasDocuments() {
+        traits.add(Trait.HAS_DOCUMENTS);
+        return this;
+    }
+
     /**
      * The handler runs on the calling thread and must not block. The input is released when it
      * returns.

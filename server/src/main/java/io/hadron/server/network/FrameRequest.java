@@ -68,6 +68,11 @@ final class FrameRequest implements Request {
     }
 
     @Override
+    public int headerBytes() {
+        return head.headerBytes();
+    }
+
+    @Override
     public Payload payload() {
         return payload;
     }

@@ -23,6 +23,11 @@ record FrameInput<Q extends MessageLite>(Request request, Parser<Q> parser) impl
     }
 
     @Override
+    public int encodedBytes() {
+        return request.headerBytes();
+    }
+
+    @Override
     public Payload payload() {
         return request.payload();
     }

@@ -23,6 +23,9 @@ public interface Request {
      */
     <M extends MessageLite> M header(Parser<M> parser) throws FrameException;
 
+    /** The size of the encoded header. */
+    int headerBytes();
+
     /** The payload. Retain it to keep it after {@link #release}. */
     Payload payload();
 

@@ -119,6 +119,11 @@ class DispatcherTest {
         }
 
         @Override
+        public int headerBytes() {
+            return 0;
+        }
+
+        @Override
         public <M extends MessageLite> M header(Parser<M> parser) {
             try {
                 return parser.parseFrom(

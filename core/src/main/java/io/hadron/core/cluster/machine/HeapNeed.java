@@ -3,9 +3,13 @@ package io.hadron.core.cluster.machine;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.MirrorCommand;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.placement.ReplicaCost;
+import io.hadron.core.cluster.planner.ChangeHeap;
 import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.model.DocumentHeap;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.Labels;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeId;
@@ -13,20 +17,38 @@ import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.Reserve;
+import io.hadron.core.model.SchemaObject;
 import io.hadron.core.model.SchemaObject.NamespaceInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.Spec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
- * Computes the heap that nodes need for their partitions, and refuses change sets for which a node
- * has too little. The check comes before the command is sent: the machine itself must not refuse
+ * Computes the heap that nodes need for their partitions and documents, and refuses change sets for
+ * which a node has too little. The check comes before the command is sent: the machine itself must not refuse
  * what older nodes accept.
  */
 public final class HeapNeed {
     private static final long MIB = 1L << 20;
+
+    /** Labels, stages and the other variable parts of documents may take this fraction of a heap. */
+    private static final int DOCUMENT_SHARE = 16;
+
+    /** All requests that a node runs at once add at most an eighth in steps of this fraction. */
+    private static final int SMALL_SHARE = 2_048;
+
+    /**
+     * The result of a trial.
+     *
+     * @param large the command adds so much that it must not pass beside others of its kind, which
+     *     were tried on the same state
+     */
+    public record Trial(List<Problem> refusals, boolean large) {}
 
     private HeapNeed() {}
 
@@ -49,17 +71,40 @@ public final class HeapNeed {
      * @param command the change set to check
      */
     public static List<Problem> refusals(MetadataView view, MetadataCommand command) {
+        return trial(view, command).refusals();
+    }
+
+    /** As {@link #refusals}. Only growth is refused, so a cluster above a limit can shrink. */
+    public static Trial trial(MetadataView view, MetadataCommand command) {
         if (!(view instanceof MetadataState state)) {
-            return List.of();
+            return new Trial(List.of(), false);
+        }
+        long addedBytes = 0;
+        if (command instanceof MetadataCommand.ApplyChangeSet apply) {
+            List<DesiredObject> objects = apply.changes().objects();
+            List<Problem> tooLarge =
+                    ChangeHeap.refusals(
+                            view, ChangeHeap.of(view, objects, apply.changes().deletes()));
+            if (!tooLarge.isEmpty()) {
+                return new Trial(tooLarge, true);
+            }
+            for (DesiredObject object : objects) {
+                SchemaObject now = view.object(object.ref());
+                long before = now == null ? 0 : documentBytes(now.meta().labels(), now.spec());
+                addedBytes +=
+                        Math.max(0, documentBytes(object.labels(), object.spec()) - before);
+            }
         }
         MetadataState next = MetadataMachine.apply(state, state.version() + 1, command).state();
         List<Problem> problems = new ArrayList<>();
         ReplicaCost present = ReplicaCost.planned(state);
         ReplicaCost planned = ReplicaCost.planned(next);
+        boolean large = false;
         for (NodeInfo node : next.nodes()) {
             long heap = node.profile().heapBytes();
             long before = present.of(node.id());
             long after = planned.of(node.id());
+            large |= heap > 0 && Math.max(after - before, addedBytes) > heap / SMALL_SHARE;
             if (heap > 0 && after > heap && after > before) {
                 long added = (long) next.partitionCount() - state.partitionCount();
                 problems.add(refusal(node, added, heap, before, after));
@@ -77,7 +122,58 @@ public final class HeapNeed {
                         });
             }
         }
-        return problems;
+        if (addedBytes > 0) {
+            next.nodes().stream()
+                    .filter(node -> node.profile().heapBytes() > 0)
+                    .min(Comparator.comparingLong(node -> node.profile().heapBytes()))
+                    .flatMap(node -> beyondDocuments(node, state, next, isShared(state, command)))
+                    .ifPresent(problems::add);
+        }
+        return new Trial(problems, large);
+    }
+
+    private static Optional<Problem> beyondDocuments(
+            NodeInfo node, MetadataView state, MetadataView next, boolean shared) {
+        long heap = node.profile().heapBytes();
+        long room = heap / DOCUMENT_SHARE;
+        Map<String, Long> before = documentsByNamespace(state);
+        Map<String, Long> after = documentsByNamespace(next);
+        long all = after.values().stream().mapToLong(Long::longValue).sum();
+        return after.entrySet().stream()
+                .filter(own -> own.getValue() > before.getOrDefault(own.getKey(), 0L))
+                .filter(own ->
+                        all > room || (shared && !Reserve.allowsWithin(own.getValue(), all, room)))
+                .findFirst()
+                .map(_ ->
+                        Problem.of(
+                                ProblemCode.LIMIT_EXCEEDED,
+                                "node %s has a heap of %s MiB, of which the stages, types and labels of all documents may take %s MiB%s"
+                                        .formatted(
+                                                node.id(),
+                                                heap / MIB,
+                                                room / MIB,
+                                                all > room
+                                                        ? ""
+                                                        : "; the rest is kept for other namespaces"),
+                                "delete pipelines or labels, or start the node with "
+                                        + setting((all + all / 7) * DOCUMENT_SHARE)
+                                        + " (HADRON_HEAP)"));
+    }
+
+    private static Map<String, Long> documentsByNamespace(MetadataView view) {
+        Map<String, Long> sums = new TreeMap<>();
+        for (SchemaObject object : view.objects()) {
+            long bytes = documentBytes(object.meta().labels(), object.spec());
+            if (bytes > 0) {
+                sums.merge(object.ref().namespace(), bytes, Long::sum);
+            }
+        }
+        return sums;
+    }
+
+    /** The planner counts the labels of workers' documents. */
+    private static long documentBytes(Labels labels, Spec spec) {
+        return spec.kind().isWork() ? 0 : DocumentHeap.bytes(labels, spec);
     }
 
     /**
@@ -123,11 +219,11 @@ public final class HeapNeed {
                         + heap / MIB
                         + " MiB, and would need "
                         + (after + MIB - 1) / MIB
-                        + " MiB for all its partitions and consumer groups",
+                        + " MiB for all its partitions, consumer groups and pipelines",
                 "start it with "
                         + setting(after)
                         + " (HADRON_HEAP), or make fewer partitions"
-                        + (added > 0 ? ": " + fit + " more fit" : " or consumer groups"));
+                        + (added > 0 ? ": " + fit + " more fit" : ", consumer groups or pipelines"));
     }
 
     /**
@@ -158,11 +254,11 @@ public final class HeapNeed {
     private static Problem beyondShare(NodeInfo node, NamespaceName namespace, long needed) {
         return Problem.of(
                 ProblemCode.LIMIT_EXCEEDED,
-                "the partitions and consumer groups of the namespace "
+                "the partitions, consumer groups and pipelines of the namespace "
                         + namespace
                         + " would exceed its fair share of the heap of node "
                         + node.id(),
-                "make fewer partitions or consumer groups, or start the node with "
+                "make fewer of them, or start the node with "
                         + setting(needed + needed / 7)
                         + " (HADRON_HEAP)");
     }

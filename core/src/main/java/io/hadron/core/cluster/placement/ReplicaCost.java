@@ -3,10 +3,12 @@ package io.hadron.core.cluster.placement;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.DocumentHeap;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.StreamInfo;
+import io.hadron.core.model.Spec;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,34 +32,54 @@ public final class ReplicaCost {
      */
     private static final long PLANNED_GROUP_BYTES = 2_000;
 
+    /** The heap for the tables of a pipeline on one replica, without instances. */
+    private static final long PIPELINE_BYTES = 6_000;
+
+    /** Each replica has its own copy of a reader's document, with graphs and queues. */
+    private static final long DOCUMENT_COPIES = 3;
+
     private final MetadataView view;
-    private final long groupBytes;
-    private final Map<ObjectId, Integer> consumerGroups = new TreeMap<>();
 
-    /** The heap for consumer groups beyond the first of each stream. */
-    private final Map<NodeId, Long> furtherGroups = new LinkedHashMap<>();
 
-    private ReplicaCost(MetadataView view, long groupBytes) {
+    /** By stream: the heap for its groups and pipelines on one replica. */
+    private final Map<ObjectId, Long> readerBytes = new TreeMap<>();
+
+    private final Map<NodeId, Long> readersOnNode = new LinkedHashMap<>();
+
+    private ReplicaCost(MetadataView view, boolean planned) {
         this.view = view;
-        this.groupBytes = groupBytes;
-        view.groups().forEach(group -> consumerGroups.merge(group.streamId(), 1, Integer::sum));
-        consumerGroups.forEach((stream, count) -> {
-            if (count > 1) {
+        long groupBytes = planned ? PLANNED_GROUP_BYTES : GROUP_BYTES;
+        // The first consumer group is part of the replica's own bytes.
+        view.groups()
+                .forEach(group ->
+                        readerBytes.merge(group.streamId(), 0L, (sum, _) -> sum + groupBytes));
+        if (planned) {
+            view.groups().forEach(group -> add(group.streamId(), 0, group.spec()));
+            view.pipelines()
+                    .forEach(pipeline -> add(pipeline.streamId(), PIPELINE_BYTES, pipeline.spec()));
+        }
+        readerBytes.forEach((stream, bytes) -> {
+            if (bytes > 0) {
                 for (ControlGroup group : view.controlGroupsOf(ControlGroupKind.SCC, stream)) {
                     group.holders()
                             .forEach(node ->
-                                    furtherGroups.merge(node, groupBytes * (count - 1), Long::sum));
+                                    readersOnNode.merge(node, bytes, Long::sum));
                 }
             }
         });
     }
 
+    private void add(ObjectId stream, long bytes, Spec reader) {
+        readerBytes.merge(stream, bytes + DOCUMENT_COPIES * DocumentHeap.bytes(reader), Long::sum);
+    }
+
+    /** A node does not start with less, so this estimate is low. */
     public static ReplicaCost atRest(MetadataView view) {
-        return new ReplicaCost(view, GROUP_BYTES);
+        return new ReplicaCost(view, false);
     }
 
     public static ReplicaCost planned(MetadataView view) {
-        return new ReplicaCost(view, PLANNED_GROUP_BYTES);
+        return new ReplicaCost(view, true);
     }
 
     /** The heap of a node with this many replicas, if the metadata are not at hand. */
@@ -69,7 +91,7 @@ public final class ReplicaCost {
         return NODE_BYTES
                 + KNOWN_BYTES * view.controlGroups().size()
                 + HELD_BYTES * view.shareOf(node).held()
-                + furtherGroups.getOrDefault(node, 0L);
+                + readersOnNode.getOrDefault(node, 0L);
     }
 
     /** The heap of a node that each namespace takes. */
@@ -88,10 +110,9 @@ public final class ReplicaCost {
     }
 
     long of(ControlGroup group) {
-        // The first consumer group is part of the replica's own bytes.
         return HELD_BYTES
                 + (group.kind() == ControlGroupKind.SCC
-                        ? groupBytes * (consumerGroups.getOrDefault(group.stream(), 1) - 1)
+                        ? readerBytes.getOrDefault(group.stream(), 0L)
                         : 0);
     }
 }

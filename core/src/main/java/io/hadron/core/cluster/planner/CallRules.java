@@ -201,7 +201,9 @@ record CallRules(
                         own.equals(Place.NONE) ? places.apply(call.callee, childField) : own,
                         call.caller + ": the stage " + call.stage().name() + " " + fact,
                         advice);
-        if (!problems.contains(problem)) {
+        // Only the two checks of one input repeat problems. A search of all would be quadratic.
+        if (!problems.subList(Math.max(0, problems.size() - 2), problems.size())
+                .contains(problem)) {
             problems.add(problem);
         }
     }

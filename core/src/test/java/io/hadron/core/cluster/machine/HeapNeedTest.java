@@ -2,11 +2,26 @@ package io.hadron.core.cluster.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.document.DesiredObject;
+import io.hadron.core.cluster.document.Origin;
+import io.hadron.core.model.Backoff;
+import io.hadron.core.model.EventRules;
+import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.Labels;
 import io.hadron.core.model.NodeProfile;
+import io.hadron.core.model.ObjectName;
+import io.hadron.core.model.Ordering;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.StageSpec;
+import io.hadron.core.model.StartPosition;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HeapNeedTest {
@@ -47,6 +62,74 @@ class HeapNeedTest {
         int fit = Integer.parseInt(advice.replaceAll(".* ([0-9]+) more fit.*", "$1"));
         assertThat(refusals(fit, 1)).isEmpty();
         assertThat(refusals(fit + 20, 1)).isNotEmpty();
+    }
+
+    @Test
+    void aPipelineCountsOnEveryPartitionOfItsInput() {
+        join(64);
+        rig.scene.run(new MetadataCommand.RaiseLevel(Wishes.CLUSTER, FeatureLevel.NEWEST, 0));
+        rig.stream("narrow", 1, 1);
+        rig.stream("wide", 500, 1);
+
+        HeapNeed.Trial narrow = HeapNeed.trial(rig.scene.state, pipelines("narrow", 2));
+        assertThat(narrow.refusals()).isEmpty();
+        assertThat(narrow.large()).isTrue();
+        assertThat(HeapNeed.refusals(rig.scene.state, pipelines("wide", 1)))
+                .singleElement()
+                .asString()
+                .contains("consumer groups and pipelines");
+    }
+
+    @Test
+    void aChangeSetIsRefusedBeforeItsTrialFillsTheHeap() {
+        join(64);
+        rig.stream("s", 1, 1);
+        assertThat(HeapNeed.refusals(rig.scene.state, pipelines("s", 50)))
+                .singleElement()
+                .asString()
+                .contains("one change set may take a quarter");
+    }
+
+    private static MetadataCommand pipelines(String input, int count) {
+        List<StageSpec> stages =
+                IntStream.range(0, PipelineSpec.MAX_STAGES)
+                        .mapToObj(i ->
+                                new StageSpec(
+                                        "s" + i,
+                                        List.of(),
+                                        List.of(),
+                                        List.of(),
+                                        StageSpec.DEFAULT_TIMEOUT,
+                                        StageSpec.DEFAULT_ATTEMPTS,
+                                        new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1)),
+                                        null,
+                                        null,
+                                        List.of(),
+                                        List.of(),
+                                        false))
+                        .toList();
+        var spec =
+                new PipelineSpec(
+                        new ObjectName(input),
+                        List.of(),
+                        1,
+                        Ordering.NONE,
+                        new StartPosition.First(),
+                        1,
+                        null,
+                        stages,
+                        false,
+                        EventRules.NONE);
+        return Wishes.apply(
+                "",
+                IntStream.range(0, count)
+                        .mapToObj(i ->
+                                new DesiredObject(
+                                        QualifiedName.parse("p" + i),
+                                        Labels.NONE,
+                                        spec,
+                                        Origin.NONE))
+                        .toArray(DesiredObject[]::new));
     }
 
     /** Nodes of the first release do not tell their heap. */

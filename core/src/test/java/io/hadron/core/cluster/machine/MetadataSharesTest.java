@@ -139,6 +139,39 @@ class MetadataSharesTest {
     }
 
     @Test
+    @DisplayName("stages, types and labels")
+    void smallChangesAddUpToALimitAndAClusterAboveItShrinks() {
+        start(FeatureLevel.TEAMS, 64 << 20);
+        addOthers();
+        fill(count -> labelled("lab", Math.min(count, 16)));
+
+        assertThat(HeapNeed.refusals(scene.state, labelled("lab", 1)))
+                .singleElement()
+                .asString()
+                .contains("labels of all documents may take 4 MiB");
+        assertThat(takes(labelled("shop", 1))).isTrue();
+
+        scene.applied(labelled("lab", 50)); // as an older version did
+        assertThat(takes(labelled("shop", 1))).isFalse();
+        assertThat(takes(Wishes.apply("", Wishes.stream("lab/l0", 1)))).as("fewer labels").isTrue();
+        assertThat(takes(Wishes.apply("", Wishes.stream("lab/plain", 1)))).isTrue();
+    }
+
+    private MetadataCommand labelled(String namespace, int count) {
+        TreeMap<String, String> labels = new TreeMap<>();
+        IntStream.range(0, Labels.MAX_COUNT).forEach(i -> labels.put("k" + i, "v".repeat(255)));
+        int first = scene.state.streams().size() - 3;
+        return Wishes.apply(
+                "",
+                IntStream.range(first, first + count)
+                        .mapToObj(i -> Wishes.stream(namespace + "/l" + i, 1))
+                        .map(plain ->
+                                new DesiredObject(
+                                        plain.name(), new Labels(labels), plain.spec(), Origin.NONE))
+                        .toArray(DesiredObject[]::new));
+    }
+
+    @Test
     @DisplayName("configs of Kafka's groups")
     void groupConfigs() {
         start(FeatureLevel.TEAMS, 1 << 30);

@@ -23,7 +23,9 @@ import java.util.regex.Pattern;
 
 /** Applies documents in as few change sets as their limits allow. Most clusters need one. */
 final class ChangeSets {
-    private static final int MAX_BYTES = 3 << 20;
+    /** A quarter of the smallest usual heap holds the plan of this much text. */
+    private static final int MAX_BYTES = 1 << 20;
+
     private static final int MAX_DOCUMENTS = 9_000;
 
     /** JSON takes these characters as they are, and YAML only as escapes. */
