@@ -4,8 +4,6 @@ node:
   # The name stays with the data. Choose it before the first start.
   id: node-1
   data: /var/lib/hadron
-  # Set this to false after the first start: a missing mount is then an error, not a new node.
-  create: true
 
 # Without this line, every program on this machine may do everything, and the node starts only on loopback. With it, the
 # first start writes a token to /var/lib/hadron/admin-token. To secure a running cluster, see docs/guide/security.md.

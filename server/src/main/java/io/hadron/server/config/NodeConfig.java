@@ -23,10 +23,16 @@ public record NodeConfig(
         @Setting(
                         value = "true",
                         doc =
-                                "Whether to create a new node in an empty data directory. Set this to false once"
-                                        + " the node has data: then a missing mount is an"
-                                        + " error, not a new, empty node.")
+                                "Whether to create a new node in an empty data directory. Without node.marker,"
+                                        + " set this to false once the node has data.")
                 boolean create,
+        @Setting(
+                        value = "",
+                        doc =
+                                "A file on another volume than node.data, in which the node notes its id. While"
+                                        + " it exists, the node refuses an empty or another node's data directory, as"
+                                        + " after a missing mount. The systemd service sets /var/lib/hadron-node/id.")
+                Path marker,
         @Setting(
                         value = "",
                         doc =
@@ -40,6 +46,12 @@ public record NodeConfig(
         Checks.that(
                 id.matches("[-_.a-zA-Z0-9]{1,63}"), "node.id must be 1 to 63 of a-z A-Z 0-9 - _ .");
         Checks.that(!data.toString().isEmpty(), "node.data must name a directory");
+        Checks.that(
+                marker.toString().isEmpty()
+                        || !marker.toAbsolutePath()
+                                .normalize()
+                                .startsWith(data.toAbsolutePath().normalize()),
+                "node.marker must lie outside node.data, or it goes missing with the data");
         readProperties(properties);
     }
 

@@ -101,6 +101,7 @@ public final class HadronNode implements AutoCloseable {
     }
 
     private void start() throws NodeStartException, InterruptedException {
+        new NodeMarker(config.node()).check();
         LibraryFolder.choose(config.node().data(), config.node().create());
         checkLimits();
         SecurityStart.begin(config, ports);
@@ -132,6 +133,7 @@ public final class HadronNode implements AutoCloseable {
                 .ifPresent(parts::add);
         serve(gate);
         startHousekeeping(storage);
+        ErasureSchedule.start(config.node().data(), store, storage.timer());
         sampleGroups(identity, store, peers, api);
         parts.add(http.gateway())
                 .open(
@@ -300,6 +302,7 @@ public final class HadronNode implements AutoCloseable {
             @Nullable NettyPeerNetwork peers)
             throws NodeStartException, InterruptedException {
         identity.established();
+        new NodeMarker(config.node()).note(identity);
         return new Registration(
                         config, founding, controller.controller(), groups.director(), callOff)
                 .register(

@@ -55,7 +55,7 @@ record NodeIdentity(UUID cluster, int node, String name, @Nullable First first) 
         }
     }
 
-    private static final String FILE = "node.properties";
+    static final String FILE = "node.properties";
     private static final int FIRST_NODE = 1;
 
     /** Names that file systems and file managers put into an empty directory. */
