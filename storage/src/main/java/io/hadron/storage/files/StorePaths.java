@@ -41,6 +41,16 @@ public record StorePaths(Path dir, Path database) {
         return dir.resolve("payloads");
     }
 
+    /** The live bytes of each payload file when its other bytes were last erased. */
+    public Path erased() {
+        return dir.resolve("erased");
+    }
+
+    /** The copy that is about to replace a payload file. */
+    public Path erasureDraft() {
+        return payloads().resolve("erasing");
+    }
+
     /** Whether the directory contains no files of a store. */
     public boolean isEmpty() throws IOException {
         if (!Files.isDirectory(dir)) {

@@ -272,9 +272,12 @@ final class BatchAssembler implements AutoCloseable {
     private boolean isThere(Relocation.MovedBatch moved) throws RocksDBException {
         engine.backlog().catchUpLog(moved.group());
         byte[] value = engine.db().get(engine.log(), moved.key());
-        return value != null
-                && PayloadPointer.is(value.length, value[0])
-                && PayloadPointer.read(ByteBuffer.wrap(value), 0).equals(moved.from());
+        if (value == null) {
+            return false;
+        }
+        return PayloadPointer.is(value.length, value[0])
+                ? PayloadPointer.read(ByteBuffer.wrap(value), 0).equals(moved.from())
+                : ByteBuffer.wrap(value).equals(moved.payload()) && moved.from() == null;
     }
 
     private void deleteStates(byte[] from, byte[] to) {

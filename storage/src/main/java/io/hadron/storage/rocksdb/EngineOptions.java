@@ -22,6 +22,9 @@ import org.rocksdb.WALRecoveryMode;
  * again. {@code enable_blob_direct_write} is off, since crash recovery does not replay such files.
  */
 final class EngineOptions {
+    /** Batches of this size go to blob files, unless they are in payload files. */
+    static final int BLOB_BYTES = 1024;
+
     private static final long MIB = 1L << 20;
     private static final int FILTER_BITS = 10;
 
@@ -71,7 +74,7 @@ final class EngineOptions {
                 .setWriteBufferSize(Math.max(config.memory().memtables() / 2, MIB / 2))
                 .setMaxWriteBufferNumber(4)
                 .setEnableBlobFiles(true)
-                .setMinBlobSize(1024)
+                .setMinBlobSize(BLOB_BYTES)
                 .setBlobFileSize(64 * MIB)
                 .setEnableBlobGarbageCollection(false)
                 .setCompressionType(CompressionType.NO_COMPRESSION)

@@ -3,8 +3,12 @@ package io.hadron.storage.rocksdb;
 import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreClosedException;
 import io.hadron.storage.files.DiskSpaceMonitor;
+import io.hadron.storage.journal.PayloadFile;
+import io.hadron.storage.journal.PayloadPointer;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -78,9 +82,14 @@ final class FileKeeper {
         thread.start();
     }
 
+    /** Ends a running relocation, and prevents further work. */
+    void cancel() {
+        stopping = true;
+    }
+
     /** Call it after the writer has stopped. */
     void stop() throws InterruptedException {
-        stopping = true;
+        cancel();
         LockSupport.unpark(thread);
         thread.join();
     }
@@ -185,6 +194,19 @@ final class FileKeeper {
             died.set(0);
             reclaimer.empty(policy.deadBytes(), () -> stopping);
         }
+    }
+
+    synchronized void dropDeadFiles() throws RocksDBException, IOException, InterruptedException {
+        reclaimer.drop();
+    }
+
+    List<PayloadPointer> liveBatches(PayloadFile file) throws RocksDBException {
+        return reclaimer.liveBatches(file);
+    }
+
+    /** See {@link PayloadFiles#replace}. The lock keeps the file from being freed meanwhile. */
+    synchronized void replace(PayloadFile file, Path copy) throws IOException {
+        files.replace(file, copy);
     }
 
     /** For tests: frees and empties files at once. Returns whether a file was emptied. */

@@ -252,8 +252,8 @@ final class PayloadFiles implements AutoCloseable {
     }
 
     /**
-     * The number of deleted files. If it grows while a read misses a file, the batch has moved to
-     * another file and is not lost.
+     * The number of deleted and replaced files. If it grows while a read misses a batch, the batch
+     * has moved or was deleted, and is not lost.
      */
     long drops() {
         return drops.get();
@@ -289,6 +289,19 @@ final class PayloadFiles implements AutoCloseable {
                 slow.shrink();
             }
         }
+    }
+
+    /** Puts a synced copy with all live batches in the place of a file, unless that is freed. */
+    void replace(PayloadFile file, Path copy) throws IOException {
+        if (!has(file)) {
+            Files.delete(copy);
+            return;
+        }
+        drops.incrementAndGet();
+        Path path = Files.move(copy, path(file.number()), StandardCopyOption.ATOMIC_MOVE);
+        cached.close(file);
+        direct.close(file);
+        DurableFile.syncFolder(path);
     }
 
     /** Copies a payload to {@code target} at its position, without moving the position. */

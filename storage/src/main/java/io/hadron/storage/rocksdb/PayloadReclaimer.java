@@ -221,6 +221,16 @@ final class PayloadReclaimer {
         }
     }
 
+    /** The places of the file's live batches, in their order. Any thread. */
+    List<PayloadPointer> liveBatches(PayloadFile file) throws RocksDBException {
+        List<PayloadPointer> live = new ArrayList<>();
+        for (PayloadRow row : wanted(file)) {
+            places(row).forEach(place -> live.add(place.pointer()));
+        }
+        live.sort(Comparator.comparingLong(PayloadPointer::position));
+        return live;
+    }
+
     /** The place of a batch that is still in the file. */
     private record Place(byte[] key, PayloadPointer pointer, ByteBuffer head) {}
 

@@ -139,6 +139,10 @@ final class Reclaimer {
         rewriting.setCanceled(true);
     }
 
+    boolean isStopping() {
+        return stopping;
+    }
+
     void stop() throws InterruptedException {
         cancel();
         LockSupport.unpark(thread);
@@ -314,8 +318,8 @@ final class Reclaimer {
     private void rewrite() throws RocksDBException {
         long before = Long.MAX_VALUE;
         while (!stopping) {
-            long dead = property(DEAD_IN_BLOBS);
-            long all = property(LIVE_BLOBS) + property(TABLES);
+            long dead = deadBlobBytes();
+            long all = blobBytes() + property(TABLES);
             if (dead <= Math.max(SWEEP_BYTES, (long) (all * REWRITE_SHARE))
                     || dead > before * LEAST_PROGRESS) {
                 return;
@@ -325,7 +329,22 @@ final class Reclaimer {
         }
     }
 
-    private void rewrite(double part) throws RocksDBException {
+    long blobBytes() throws RocksDBException {
+        return property(LIVE_BLOBS);
+    }
+
+    long deadBlobBytes() throws RocksDBException {
+        return property(DEAD_IN_BLOBS);
+    }
+
+    /** Rewrites the blob files while any has dead batches, with room for only a part of them. */
+    void rewriteBlobsInSteps() throws RocksDBException {
+        for (int step = 0; step < 2 / REWRITE_PART && deadBlobBytes() > 0; step++) {
+            rewrite(REWRITE_PART);
+        }
+    }
+
+    private synchronized void rewrite(double part) throws RocksDBException {
         engine.db()
                 .setOptions(
                         engine.log(),
@@ -347,6 +366,11 @@ final class Reclaimer {
 
     void compactLog() throws RocksDBException {
         compact(engine.log(), sinking);
+    }
+
+    /** Applies the deletions in a range of keys to the older data. Any thread. */
+    void compact(ColumnFamilyHandle family, byte[] from, byte[] to) throws RocksDBException {
+        engine.db().compactRange(family, from, to, sinking);
     }
 
     private void compact(ColumnFamilyHandle family, CompactRangeOptions how)

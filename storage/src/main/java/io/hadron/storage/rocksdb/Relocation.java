@@ -4,6 +4,7 @@ import io.hadron.storage.journal.PayloadPointer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -17,10 +18,10 @@ final class Relocation extends InternalWrite {
      * A batch to move.
      *
      * @param key key of the batch in the database
-     * @param from expected place of the batch
+     * @param from expected place of the batch; null = in the database
      * @param payload the whole batch
      */
-    record MovedBatch(long group, byte[] key, PayloadPointer from, ByteBuffer payload) {
+    record MovedBatch(long group, byte[] key, @Nullable PayloadPointer from, ByteBuffer payload) {
         long last() {
             return ByteBuffer.wrap(key).getLong(Keys.GROUP_BYTES);
         }

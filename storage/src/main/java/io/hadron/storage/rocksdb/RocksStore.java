@@ -343,6 +343,31 @@ public final class RocksStore implements Store {
         }
     }
 
+    /**
+     * Removes everything that is deleted so far from the files. It may take hours, and needs a
+     * platform thread that nobody interrupts. One call at a time.
+     *
+     * @throws IOException if a part is left; the store goes on
+     * @throws StoreClosedException if the store closes before the end
+     */
+    public void eraseDeleted() throws IOException, InterruptedException {
+        uses.acquire();
+        try {
+            faults.requireNone();
+            new TableEraser(engine, logs, writer, reclaimer, space).run();
+            new PayloadEraser(engine, parts.files(), writer, keeper, space).run(uses::isClosed);
+        } catch (RocksDBException e) {
+            if (!uses.isClosed()) {
+                throw new IOException(e.getMessage(), e);
+            }
+        } finally {
+            uses.release();
+        }
+        if (uses.isClosed()) {
+            throw new StoreClosedException("the store is closed");
+        }
+    }
+
     /** For tests: updates the witness now. */
     void testify() throws IOException {
         writer.testify();
@@ -380,6 +405,9 @@ public final class RocksStore implements Store {
         }
         boolean interrupted = false;
         try {
+            // An erasure is a use, and may wait for these two.
+            reclaimer.cancel();
+            keeper.cancel();
             uses.awaitIdle();
             stopThreads();
         } catch (InterruptedException e) {
