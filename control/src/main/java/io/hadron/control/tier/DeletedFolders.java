@@ -7,6 +7,7 @@ import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.Tombstone;
 import io.hadron.core.tier.PackName;
+import io.hadron.core.tier.TierSettings;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
@@ -21,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Empties the folders of deleted streams, and again later for the uploads that were under way. Only
- * a tombstone allows that, and stream ids are never reused, so two nodes may do it at once.
- * Thread-safe.
+ * Empties the folders of deleted streams after {@code tier.deleteAfter}, and again later for the
+ * uploads that were under way. Only a tombstone allows that, and stream ids are never reused, so
+ * two nodes may do it at once. Thread-safe.
  */
 public final class DeletedFolders {
     private static final Logger LOG = LoggerFactory.getLogger(DeletedFolders.class);
@@ -35,7 +36,7 @@ public final class DeletedFolders {
     private final Supplier<MetadataView> metadata;
     private final Function<MetadataCommand, CompletionStage<SubmitResult>> controller;
     private final LongSupplier nowMs;
-    private final long secondPassMs;
+    private final TierSettings.Times times;
     private final Set<ObjectId> running = new TreeSet<>();
 
     /** The cause for each stream whose last pass failed. */
@@ -44,24 +45,19 @@ public final class DeletedFolders {
     /** Streams take turns in the order of their ids, so failing ones do not hold up the others. */
     private long lastBegun;
 
-    /**
-     * @param nowMs milliseconds since 1970
-     */
-    public DeletedFolders(
+    DeletedFolders(
             TierBucket bucket,
             TierIdentity identity,
             TierOwner owner,
-            Supplier<MetadataView> metadata,
-            Function<MetadataCommand, CompletionStage<SubmitResult>> controller,
-            LongSupplier nowMs,
-            long secondPassMs) {
+            NodeTier.Host host,
+            TierSettings.Times times) {
         this.bucket = bucket;
         this.identity = identity;
         this.owner = owner;
-        this.metadata = metadata;
-        this.controller = controller;
-        this.nowMs = nowMs;
-        this.secondPassMs = secondPassMs;
+        this.metadata = host.metadata();
+        this.controller = host.sender();
+        this.nowMs = host.clock()::millis;
+        this.times = times;
     }
 
     /** Begins the passes that are due. The cluster controller's leader calls it periodically. */
@@ -93,7 +89,10 @@ public final class DeletedFolders {
     }
 
     private boolean isDue(@Nullable Tombstone tombstone) {
-        return tombstone != null && tombstone.needsTierPass(nowMs.getAsLong(), secondPassMs);
+        long now = nowMs.getAsLong();
+        return tombstone != null
+                && Math.max(0, now - tombstone.deletedMs()) >= times.deleteAfterMs()
+                && tombstone.needsTierPass(now, times.secondSweepMs());
     }
 
     private void begin(Tombstone tombstone) {

@@ -1,7 +1,11 @@
 package io.hadron.control.tier;
 
+import io.hadron.core.tier.DeletionMarks;
 import io.hadron.core.tier.PackName;
 import io.hadron.core.tier.SweepPage;
+import io.hadron.core.tier.TierSettings;
+import io.hadron.core.tier.TierToken;
+import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
@@ -10,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes the packs that end at or below the committed {@code first} of the partitions that this
- * node leads. Progress is not stored: each leader lists its folder once, and again only when {@code
- * first} has risen. A deposed leader may finish its round, since {@code first} never falls.
+ * node leads, once their {@link DeletionMarks} allow it. Each leader lists its folder once, and
+ * again only when {@code first} has risen or a mark is due. A deposed leader may finish its round,
+ * since {@code first} never falls.
  *
  * <p>Thread-safe. The sweeper's lock guards all sweeps.
  */
@@ -21,29 +26,32 @@ public final class TierSweeper {
     /** Each failed round lengthens the pause by one interval, up to this many. */
     private static final int LONGEST_PAUSE = 6;
 
+    /** A waiting sweep looks at the clock after this many intervals. */
+    private static final int WAIT_INTERVALS = 12;
+
     private final TierBucket bucket;
     private final TierIdentity identity;
     private final TierOwner owner;
     private final BiConsumer<Long, Runnable> timer;
+    private final InstantSource clock;
     private final long intervalMs;
+    private final long deleteAfterMs;
     private final SequencedSet<Sweep> queue = new LinkedHashSet<>();
     private int rounds;
 
-    /**
-     * @param timer runs an action after a delay in milliseconds
-     * @param intervalMs the pause between two sweeps of a partition
-     */
-    public TierSweeper(
+    TierSweeper(
             TierBucket bucket,
             TierIdentity identity,
             TierOwner owner,
-            BiConsumer<Long, Runnable> timer,
-            long intervalMs) {
+            NodeTier.Host host,
+            TierSettings.Times times) {
         this.bucket = bucket;
         this.identity = identity;
         this.owner = owner;
-        this.timer = timer;
-        this.intervalMs = intervalMs;
+        this.timer = host.timer();
+        this.clock = host.clock();
+        this.intervalMs = times.sweepMs();
+        this.deleteAfterMs = times.deleteAfterMs();
     }
 
     public Sweep open(String folder) {
@@ -65,8 +73,13 @@ public final class TierSweeper {
         private boolean due;
         private boolean running;
         private boolean pausing;
+        private boolean waiting;
         private boolean closed;
         private int failures;
+
+        /** When the marks need another round. */
+        private long wakeMs = Long.MAX_VALUE;
+
         private @Nullable String failure;
 
         /**
@@ -103,10 +116,10 @@ public final class TierSweeper {
             }
         }
 
-        /** Whether no expired pack is left. */
+        /** Whether no expired pack is left. A dormant partition may lose its leader for good. */
         public boolean isIdle() {
             synchronized (TierSweeper.this) {
-                return !due && !running;
+                return !due && !running && wakeMs == Long.MAX_VALUE;
             }
         }
 
@@ -150,6 +163,24 @@ public final class TierSweeper {
             }
         }
 
+        private void wakeAt(long timeMs) {
+            wakeMs = timeMs;
+            if (!waiting && timeMs != Long.MAX_VALUE) {
+                waiting = true;
+                timer.accept(intervalMs * WAIT_INTERVALS, this::lookAtClock);
+            }
+        }
+
+        private void lookAtClock() {
+            synchronized (TierSweeper.this) {
+                boolean reached = clock.millis() >= wakeMs;
+                waiting = false;
+                due |= reached;
+                wakeAt(reached || closed ? Long.MAX_VALUE : wakeMs);
+                enqueue();
+            }
+        }
+
         private void pause() {
             pausing = true;
             timer.accept(
@@ -175,11 +206,13 @@ public final class TierSweeper {
         private final FolderPass pass;
         private final long first;
         private final long logEnd;
+        private long ripeEnd;
 
         Round(Sweep sweep) {
             this.sweep = sweep;
             this.first = sweep.first;
             this.logEnd = sweep.logEnd;
+            this.ripeEnd = first;
             this.pass =
                     new FolderPass(
                             bucket, identity, sweep.folder, what -> end(Ending.STOPPED, what));
@@ -202,15 +235,46 @@ public final class TierSweeper {
                     pass.list(page.getLast().name(), this::searchConflict);
                 } else {
                     sweep.conflict = null;
-                    pass.list("", this::deleteExpired);
+                    afterMarks(() -> pass.list("", this::deleteExpired));
                 }
             }
         }
 
-        private void deleteExpired(List<TierBucket.Entry> page) {
-            SweepPage packs = SweepPage.of(sweep.folder, FolderPass.names(page), first);
+        private void afterMarks(Runnable then) {
+            if (deleteAfterMs == 0 || first == 0) {
+                then.run();
+                return;
+            }
+            String folder = DeletionMarks.folder(sweep.folder);
+            var marks = new FolderPass(bucket, identity, folder, pass.failed());
+            owner.awaitDeletion(
+                    () -> marks.list("", page -> follow(marks, page, then)), pass.failed());
+        }
+
+        private void follow(FolderPass marks, List<TierBucket.Entry> page, Runnable then) {
+            TierToken token = owner.token();
+            DeletionMarks decided =
+                    DeletionMarks.of(
+                            marks.folder(),
+                            FolderPass.names(page),
+                            TierToken.claimsIn(token.number()),
+                            first,
+                            clock.millis(),
+                            deleteAfterMs);
+            ripeEnd = decided.ripeEnd();
             synchronized (TierSweeper.this) {
-                sweep.oldestLeft = packs.next();
+                sweep.wakeAt(decided.nextMs());
+            }
+            String added = decided.added();
+            marks.delete(
+                    decided.outdated(),
+                    added == null ? then : () -> marks.put(added, token.content(), then));
+        }
+
+        private void deleteExpired(List<TierBucket.Entry> page) {
+            SweepPage packs = SweepPage.of(sweep.folder, FolderPass.names(page), ripeEnd);
+            synchronized (TierSweeper.this) {
+                sweep.oldestLeft = SweepPage.of(sweep.folder, FolderPass.names(page), first).next();
             }
             boolean more = page.size() == FolderPass.PAGE && packs.beyond() == null;
             if (more && packs.below().isEmpty()) {

@@ -52,7 +52,7 @@ final class TrioTier {
                                 1 << 30,
                                 new TierSettings.Sizes(
                                         256 << 10, 64 << 10, 128 << 10, 4, mostPacks),
-                                TierSettings.Times.DEFAULT),
+                                TierSettings.Times.DEFAULT.deletingAfter(0)),
                         bytes -> new HeapPayload(ByteBuffer.allocate(bytes)),
                         node,
                         new NodeTier.Host(

@@ -3,20 +3,17 @@ package io.hadron.control.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.tier.PackName;
+import io.hadron.core.tier.TierSettings;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class DeletedFoldersTest {
     private final JanitorRig rig = new JanitorRig();
-    private long nowMs = 1_000;
-    private final DeletedFolders folders =
-            new DeletedFolders(
-                    rig.bucket,
-                    rig.identity,
-                    rig.owner(),
-                    () -> rig.state,
-                    rig::submit,
-                    () -> nowMs,
-                    60);
+    private DeletedFolders folders = folders(TierSettings.Times.DEFAULT.deletingAfter(0));
+
+    private DeletedFolders folders(TierSettings.Times times) {
+        return new DeletedFolders(rig.bucket, rig.identity, rig.owner(), rig.host(), times);
+    }
 
     /** Returns the passes that are left. */
     private int tick() {
@@ -41,10 +38,10 @@ class DeletedFoldersTest {
 
         rig.pack(300);
         rig.bucket.requests.clear();
-        nowMs += 59;
+        rig.nowMs += TierSettings.Times.DEFAULT.secondSweepMs() - 1;
         assertThat(tick()).isOne();
         assertThat(rig.bucket.requests).isEmpty();
-        nowMs++;
+        rig.nowMs++;
         assertThat(tick()).isZero();
         assertThat(rig.bucket.files).containsOnlyKeys(JanitorRig.IDENTITY, neighbour);
     }
@@ -62,6 +59,21 @@ class DeletedFoldersTest {
         rig.controllerAway = false;
         assertThat(tick()).isOne();
         assertThat(folders.problem()).isNull();
+    }
+
+    @Test
+    void thePacksOfADeletedStreamStayForSevenDays() {
+        folders = folders(TierSettings.Times.DEFAULT);
+        rig.claim();
+        String pack = rig.pack(1);
+        rig.deleteStream();
+        rig.nowMs = Duration.ofDays(7).toMillis();
+        assertThat(tick()).isEqualTo(2);
+        assertThat(rig.bucket.files).containsKey(pack);
+        assertThat(folders.problem()).isNull();
+        rig.nowMs += 1_000;
+        assertThat(tick()).isOne();
+        assertThat(rig.bucket.files).doesNotContainKey(pack);
     }
 
     @Test

@@ -22,8 +22,9 @@ import io.hadron.core.model.Retention;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.tier.PackName;
 import io.hadron.core.tier.TierSettings;
+import io.hadron.core.tier.TierToken;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,7 @@ final class JanitorRig {
     final String folder;
     MetadataState state = MetadataState.genesis();
     boolean controllerAway;
+    long nowMs = 1_000;
     private long drawn;
 
     JanitorRig() {
@@ -101,16 +103,26 @@ final class JanitorRig {
                 requests::add);
     }
 
+    NodeTier.Host host() {
+        return new NodeTier.Host(
+                () -> state,
+                this::submit,
+                (_, action) -> timers.add(action),
+                () -> Instant.ofEpochMilli(nowMs),
+                () -> ++drawn,
+                requests::add);
+    }
+
+    /** Does what {@code hadron tier claim} does, and ends the probation. */
+    void takeOver() {
+        long number = TierToken.claimAfter(state.tierToken().number());
+        do {
+            apply(new TierCommand.SetToken(number++, 1));
+        } while (!state.tierToken().allowsDeletions());
+    }
+
     TierOwner owner() {
-        var host =
-                new NodeTier.Host(
-                        () -> state,
-                        this::submit,
-                        (_, action) -> timers.add(action),
-                        InstantSource.system(),
-                        () -> ++drawn,
-                        requests::add);
-        return new TierOwner(bucket, identity, host, TierSettings.Times.DEFAULT);
+        return new TierOwner(bucket, identity, host(), TierSettings.Times.DEFAULT);
     }
 
     TierIdentity identityOn(TierBucket files) {

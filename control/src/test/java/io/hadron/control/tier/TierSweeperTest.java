@@ -2,6 +2,9 @@ package io.hadron.control.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hadron.core.tier.OwnerFiles;
+import io.hadron.core.tier.TierSettings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -9,18 +12,27 @@ import org.junit.jupiter.api.Test;
 
 class TierSweeperTest {
     private final JanitorRig rig = new JanitorRig();
-    private final TierSweeper sweeper =
-            new TierSweeper(
-                    rig.bucket,
-                    rig.identity,
-                    rig.owner(),
-                    (_, action) -> rig.timers.add(action),
-                    5);
+    private final TierSweeper sweeper = sweeper(TierSettings.Times.DEFAULT.deletingAfter(0));
     private TierSweeper.Sweep sweep = sweeper.open(rig.folder);
 
     @BeforeEach
     void useTheTier() {
         rig.claim();
+    }
+
+    private TierSweeper sweeper(TierSettings.Times times) {
+        return new TierSweeper(rig.bucket, rig.identity, rig.owner(), rig.host(), times);
+    }
+
+    private void restartWithDefaults() {
+        sweep.close();
+        sweep = sweeper(TierSettings.Times.DEFAULT).open(rig.folder);
+    }
+
+    private void pass(Duration time) {
+        rig.nowMs += time.toMillis();
+        rig.later();
+        rig.later();
     }
 
     private void check(long first, long end) {
@@ -48,6 +60,66 @@ class TierSweeperTest {
         sweep.again();
         rig.later();
         assertThat(rig.bucket.files).containsOnlyKeys(kept);
+    }
+
+    @Test
+    void eachDeletedPackStaysForSevenDaysAcrossRestarts() {
+        String early = rig.pack(5);
+        String late = rig.pack(10);
+        restartWithDefaults();
+        check(5, 10);
+        pass(Duration.ofDays(3));
+        restartWithDefaults();
+        check(10, 10);
+        assertThat(sweep.isIdle()).isFalse();
+
+        rig.bucket.requests.clear();
+        pass(Duration.ofDays(4).minusMillis(1));
+        assertThat(rig.bucket.requests).isEmpty();
+        pass(Duration.ofMillis(1));
+        assertThat(rig.bucket.files).containsKey(late).doesNotContainKey(early);
+        pass(Duration.ofDays(3));
+        assertThat(rig.bucket.files).doesNotContainKey(late).hasSize(2);
+        assertThat(sweep.isIdle()).isTrue();
+        assertThat(rig.timers).isEmpty();
+    }
+
+    @Test
+    void frequentDeletionsLeaveFewMarksAndAllPacksGo() {
+        restartWithDefaults();
+        for (int end = 1; end <= 200; end++) {
+            rig.pack(end);
+            check(end, end);
+            pass(Duration.ofMinutes(1));
+        }
+        assertThat(rig.bucket.files).hasSize(202);
+        pass(Duration.ofHours(6));
+        pass(Duration.ofDays(7));
+        assertThat(rig.bucket.files).hasSize(2);
+    }
+
+    @Test
+    void aCopyDeletesNothingOnceTheOriginalHasObjected() {
+        String pack = rig.pack(5);
+        restartWithDefaults();
+        check(5, 5);
+        rig.file(OwnerFiles.objection(JanitorRig.CLUSTER, rig.state.tierToken().number()));
+        pass(Duration.ofDays(30));
+        assertThat(rig.bucket.files).containsKey(pack);
+    }
+
+    @Test
+    void theMarksOfACopyCountForNothingAfterAClaim() {
+        String pack = rig.pack(5);
+        restartWithDefaults();
+        check(5, 5);
+        restartWithDefaults();
+        pass(Duration.ofDays(30));
+        rig.takeOver();
+        check(5, 5);
+        assertThat(rig.bucket.files).containsKey(pack);
+        pass(Duration.ofDays(7));
+        assertThat(rig.bucket.files).doesNotContainKey(pack);
     }
 
     @Test

@@ -26,6 +26,7 @@ public record TierSettings(long cacheBytes, long rateBytes, Sizes sizes, Times t
      * @param retryMs the first pause after a failed upload or deletion
      * @param sweepMs the interval in which expired packs are deleted
      * @param secondSweepMs the folder of a deleted stream is emptied again after this time
+     * @param deleteAfterMs deleted packs stay in the tier this long
      */
     public record Times(
             long pauseMs,
@@ -33,8 +34,14 @@ public record TierSettings(long cacheBytes, long rateBytes, Sizes sizes, Times t
             long commitMs,
             long retryMs,
             long sweepMs,
-            long secondSweepMs) {
-        public static final Times DEFAULT = new Times(200, 2_000, 1_000, 1_000, 5_000, 3_600_000);
+            long secondSweepMs,
+            long deleteAfterMs) {
+        public static final Times DEFAULT =
+                new Times(200, 2_000, 1_000, 1_000, 5_000, 3_600_000, 604_800_000);
+
+        public Times deletingAfter(long stayMs) {
+            return new Times(pauseMs, waitMs, commitMs, retryMs, sweepMs, secondSweepMs, stayMs);
+        }
     }
 
     public static TierSettings of(long cacheBytes, long rateBytes) {

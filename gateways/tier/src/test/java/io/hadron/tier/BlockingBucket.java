@@ -14,6 +14,7 @@ import io.hadron.server.config.TierConfig;
 import io.hadron.server.fixture.InProcessBroker;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ record BlockingBucket(StoreBucket bucket) implements AutoCloseable {
         environment.put("HOME", "/nonexistent");
         var config =
                 new TierConfig(
-                        url, endpoint, "", credentials, DataSize.ofMib(100), DataSize.ofMib(64));
+                        url, endpoint, "", credentials, DataSize.ofMib(100), DataSize.ofMib(64), Duration.ZERO);
         return new BlockingBucket(Buckets.open(config, environment, InProcessBroker.PATIENCE));
     }
 

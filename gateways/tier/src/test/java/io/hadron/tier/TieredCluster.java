@@ -35,6 +35,7 @@ public final class TieredCluster extends InProcessCluster implements Call {
                 withDefaults(
                         settings,
                         "tier.url=" + directory,
+                        "tier.deleteAfter=0s",
                         "storage.retentionInterval=100ms",
                         "kafka.initialRebalanceDelay=0s",
                         "network.heartbeat=30s"));

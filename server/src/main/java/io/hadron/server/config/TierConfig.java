@@ -4,6 +4,7 @@ import io.hadron.core.model.DataSize;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.regex.Pattern;
 
 /** The place to which streams with {@code retention.local} move their old records. */
@@ -30,7 +31,12 @@ public record TierConfig(
                         value = "64MiB",
                         doc =
                                 "Memory for records that were read from the tier. It is a part of limits.directMemory.")
-                DataSize cache) {
+                DataSize cache,
+        @Setting(
+                        value = "7d",
+                        doc =
+                                "How long the files of deleted records and streams stay in the tier. A copy of this cluster that has taken over the tier destroys nothing during that time.")
+                Duration deleteAfter) {
     private static final Pattern BUCKET =
             Pattern.compile(
                     "s3://[A-Za-z0-9][\\w.-]{1,254}(/(?!\\.{1,2}(/|$))[^/?#@\\\\\\p{Cntrl}]+)*/*");

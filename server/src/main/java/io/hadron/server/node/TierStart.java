@@ -87,7 +87,8 @@ final class TierStart {
                         Math.min(usual.commitMs(), mostMs),
                         Math.min(usual.retryMs(), mostMs),
                         Math.min(usual.sweepMs(), mostMs),
-                        usual.secondSweepMs());
+                        usual.secondSweepMs(),
+                        config.tier().deleteAfter().toMillis());
         return new TierSettings(
                 config.tier().cache().bytes(),
                 config.tier().rate().bytes(),

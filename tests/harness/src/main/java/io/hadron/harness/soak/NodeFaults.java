@@ -46,6 +46,7 @@ record NodeFaults(Site site, Node steady, List<Load> loads) {
 
     String upgrade(Node node, boolean kill) throws Exception {
         node.install("");
+        node.set("HADRON_TIER_DELETE_AFTER", "1s"); // the old build refuses the variable
         return restart(List.of(node), kill, Duration.ZERO);
     }
 

@@ -85,7 +85,7 @@ public record TierPlan(Set<Feature> features, int totalMs, int packBytes) implem
                 4_000,
                 1 << 20,
                 new TierSettings.Sizes(packBytes, 200, 500, 3, 10_000),
-                new TierSettings.Times(40, 300, 50, 50, 200, 6_000));
+                new TierSettings.Times(40, 300, 50, 50, 200, 6_000, 0));
     }
 
     /** Returns the command that creates or changes the stream. */
