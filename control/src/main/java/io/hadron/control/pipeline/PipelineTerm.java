@@ -131,9 +131,13 @@ public final class PipelineTerm {
                 });
     }
 
-    /** Gives a pipeline the progress of a backup. */
+    /** Gives a pipeline the progress of a backup, and holds it. */
     public void restore(PipelineInput.Restore input) {
-        boolean _ = writer.change(() -> writer.step(input));
+        boolean _ =
+                writer.change(() -> {
+                    writer.step(input);
+                    writer.step(new PipelineInput.Hold(input.pipeline()));
+                });
     }
 
     /** Runs a call that may change the machine. */

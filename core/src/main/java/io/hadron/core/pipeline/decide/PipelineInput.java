@@ -44,6 +44,12 @@ public sealed interface PipelineInput {
      */
     record Salt(long origin) implements PipelineInput {}
 
+    /**
+     * Pauses a pipeline whose state is from before a loss; see {@link PipelineEntry.HoldChanged}.
+     * It is ignored below feature level 20.
+     */
+    record Hold(ObjectId pipeline) implements PipelineInput {}
+
     /** Merges up to this many instances of a copied round. */
     record MergeCopy(ObjectId pipeline, int most) implements PipelineInput {}
 

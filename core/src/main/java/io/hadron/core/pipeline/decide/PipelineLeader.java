@@ -104,6 +104,7 @@ public final class PipelineLeader {
             case PipelineInput.TimePassed in -> {
                 clock.wallAhead(in.wallAheadMs());
                 waits.followClock();
+                waits.endHolds();
                 boolean crowded = state.spillPolicy.isCrowded();
                 if (!crowded) {
                     waits.admit();
@@ -158,6 +159,7 @@ public final class PipelineLeader {
                     record.decideLazily(new PipelineEntry.IdsForgotten(in.pipeline(), in.early()));
             case PipelineInput.Identify in -> record.decide(in.entry());
             case PipelineInput.SetPaused in -> pause(in);
+            case PipelineInput.Hold in -> hold(in.pipeline());
             case PipelineInput.RetainInput in -> history.retainInput(in.time());
             case PipelineInput.Define in -> define(in, driverMs);
             case PipelineInput.Restore in -> {
@@ -185,6 +187,13 @@ public final class PipelineLeader {
         orders.pause(input);
         if (changes && state.rules().hasSafeDefaults()) {
             record.decide(new PipelineEntry.PauseTimed(input.pipeline(), clock.nowMs()));
+        }
+    }
+
+    private void hold(ObjectId id) {
+        if (state.rules().hasSafeDefaults()) {
+            orders.pause(new PipelineInput.SetPaused(id, true));
+            record.decide(new PipelineEntry.HoldChanged(id, clock.nowMs(), true));
         }
     }
 

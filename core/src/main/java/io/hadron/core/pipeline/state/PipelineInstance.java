@@ -246,9 +246,19 @@ public final class PipelineInstance {
     public long deadlineMs() {
         InstanceContext context = context();
         Duration timeout = graph.spec().end().timeout();
-        return context == null || timeout == null || phase.isEnded() || requireFlow().cancelling
+        return context == null
+                        || timeout == null
+                        || phase.isEnded()
+                        || requireFlow().cancelling
+                        || isOverdue()
                 ? WorkflowState.NEVER
                 : context.begunMs + timeout.toMillis();
+    }
+
+    /** An overdue instance has no deadline, and each of its waits parks it. A retry ends that. */
+    boolean isOverdue() {
+        InstanceContext context = context();
+        return context != null && context.begunMs == InstanceContext.OVERDUE;
     }
 
     /** Returns the tasks that wait for their children. The instance must be unpacked. */

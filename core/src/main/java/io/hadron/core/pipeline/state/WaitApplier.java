@@ -26,6 +26,12 @@ public final class WaitApplier {
     private static final char WITHOUT_EVENT = 1;
     private static final char WITHOUT_TIMEOUT = 2;
 
+    private static final String MISSED_EVENT =
+            "its time passed during a restore or promotion, which may have lost its event";
+    private static final String MISSED_CANCELLATION =
+            "a timeout or delayed cancellation that passed during a restore or promotion";
+    private static final String OVERDUE = "the instance has missed " + MISSED_CANCELLATION;
+
     /** See {@link PipelineEntry.ClockSet}. */
     long wallAheadMs;
 
@@ -59,7 +65,9 @@ public final class WaitApplier {
     void beginTimeout(PipelineInstance instance, long atMs) {
         if (instance.graph.spec().end().timeout() != null) {
             instance.requireFlow().openContext().begunMs =
-                    Math.clamp(atMs + wallAheadMs, 1, Long.MAX_VALUE / 2);
+                    Math.clamp(atMs + wallAheadMs, 1, InstanceContext.OVERDUE - 1);
+        } else if (instance.isOverdue()) {
+            instance.requireFlow().openContext().begunMs = 0;
         }
     }
 
@@ -74,6 +82,9 @@ public final class WaitApplier {
             fail(run, atMs, TimelineNote.WAIT_WITHOUT_KEY);
         } else {
             takeMail(run, atMs + wallAheadMs, atMs);
+        }
+        if (run.state == State.WAITING && parksWaits(run.instance)) {
+            park(run, atMs, OVERDUE);
         }
     }
 
@@ -289,7 +300,36 @@ public final class WaitApplier {
                 instance.requireFlow().wakeMs <= entry.dueMs(),
                 "no wait ends by %d",
                 entry.dueMs());
+        if (hasMissedCancellation(instance)) {
+            EventMailbox mailbox = instance.requireFlow().mailbox;
+            if (mailbox != null && pipeline.clock.hasMissed(mailbox.cancelAtMs)) {
+                mailbox.cancelAtMs = WorkflowState.NEVER;
+            }
+            instance.requireFlow().openContext().begunMs = InstanceContext.OVERDUE;
+            pipeline.instances.note(
+                    instance,
+                    TimelineNote.of(
+                            entry.atMs(), TimelineNote.Kind.IGNORED, "", MISSED_CANCELLATION));
+        }
         resolve(instance, entry.dueMs(), true, entry.atMs());
+    }
+
+    /**
+     * Tells whether the next timer of an instance would cancel it, and has passed during a hold.
+     * The instance may have ended in time in the cluster that was lost.
+     */
+    public boolean hasMissedCancellation(PipelineInstance instance) {
+        WorkflowState flow = instance.requireFlow();
+        if (!pipeline.clock.hasMissed(flow.wakeMs) || flow.cancelling) {
+            return false;
+        }
+        EventMailbox mailbox = PackedInstance.mailbox(instance);
+        return instance.deadlineMs() <= flow.wakeMs
+                || (mailbox != null && mailbox.cancelAtMs <= flow.wakeMs);
+    }
+
+    private static boolean parksWaits(PipelineInstance instance) {
+        return instance.isOverdue() && !instance.requireFlow().cancelling;
     }
 
     private void resolve(PipelineInstance instance, long wallMs, boolean limits, long atMs) {
@@ -297,8 +337,8 @@ public final class WaitApplier {
         for (StageRun run : instance.runs) {
             if (run != null && run.state == State.WAITING) {
                 takeMail(run, wallMs, atMs);
-                if (limits && run.state == State.WAITING && run.dueMs > 0 && run.dueMs <= wallMs) {
-                    expire(run, atMs);
+                if (limits && run.state == State.WAITING && run.spec().await() != null) {
+                    applyLimit(run, wallMs, atMs);
                 }
                 changed |= run.state != State.WAITING;
             }
@@ -306,6 +346,27 @@ public final class WaitApplier {
         if (changed) {
             pipeline.goOn(instance, atMs);
         }
+    }
+
+    private void applyLimit(StageRun run, long wallMs, long atMs) {
+        boolean due = run.dueMs > 0 && run.dueMs <= wallMs;
+        if (due && run.spec().awaitsEvent() && pipeline.clock.hasMissed(run.dueMs)) {
+            // Otherwise the pipeline's timeout would take the decision from the operator.
+            if (run.instance.deadlineMs() != WorkflowState.NEVER) {
+                run.instance.requireFlow().openContext().begunMs = InstanceContext.OVERDUE;
+            }
+            park(run, atMs, MISSED_EVENT);
+        } else if (parksWaits(run.instance)) {
+            park(run, atMs, OVERDUE);
+        } else if (due) {
+            expire(run, atMs);
+        }
+    }
+
+    /** Leaves a wait to the operator. Unlike a failure, this calls no compensation. */
+    private void park(StageRun run, long atMs, String reason) {
+        pipeline.queue(run).remove(run);
+        pipeline.park(run, atMs, reason);
     }
 
     private void takeMail(StageRun run, long wallMs, long atMs) {
