@@ -107,7 +107,7 @@ class PlanTranscriptTest {
                                     : Integer.parseInt(words.getFirst()));
             case "promote" -> promote(words);
             case "owned" -> owned();
-            case "adapt" -> resize(SystemStreams.adaptation(state));
+            case "adapt" -> resize(SystemStreams.adaptation(state, 3));
             case "shrink" -> resize(SystemStreams.beforeRemoval(state));
             case "delete" -> delete(words);
             case "get" -> get(ObjectRef.parse(words.getFirst()));

@@ -42,7 +42,7 @@ public final class StreamCommand {
                 names = {"-r", "--replicas"},
                 paramLabel = "N",
                 description =
-                        "Copies of each partition (default: cluster.defaultReplicas, or one on each node, at most 3).")
+                        "Copies of each partition (default: cluster.defaultReplicas, or 3, as soon as there are enough nodes).")
         private @Nullable Integer replicas;
 
         @Option(

@@ -29,6 +29,7 @@ class TierRecallTest extends TieredTrio {
                 null,
                 null,
                 Timestamps.PRODUCER,
+                false,
                 false);
     }
 

@@ -28,6 +28,7 @@ public sealed interface MetadataCommand
                 HealCommand,
                 MirrorCommand,
                 RaiseStarts,
+                ResizeStreams,
                 TierCommand,
                 MetadataCommand.RegisterNode,
                 MetadataCommand.NodeStarted,

@@ -66,7 +66,10 @@ public record CopiedTopic(StreamSpec spec, Labels labels, List<Difference> diffe
         }
         StreamSpec spec =
                 mapping.apply(
-                        StreamSpec.standard().withOffsets(OffsetKind.DENSE).withReplicas(replicas),
+                        StreamSpec.standard()
+                                .withOffsets(OffsetKind.DENSE)
+                                // Its document then leaves the number to this cluster.
+                                .withReplicas(replicas, replicas < Math.min(factor, 3)),
                         configs.asked());
         Map<String, String> actual =
                 TopicMapping.inForce(

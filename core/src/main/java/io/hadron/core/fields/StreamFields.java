@@ -60,7 +60,9 @@ public final class StreamFields {
                     .doc("Can only grow. By default unchanged, and usually 1 for a new stream.");
     public static final Field<Integer> REPLICAS =
             SPEC.optional("replicas", number(1, StreamSpec.MAX_REPLICAS), StreamSpec::replicas)
-                    .doc("Copies of each partition. By default unchanged, or usually up to 3.");
+                    .onlyIf(spec -> !spec.grows())
+                    .doc(
+                            "Copies of each partition. By default unchanged. A new stream usually gets 3, as soon as there are enough nodes.");
 
     public static final FieldTable<Retention> RETENTION =
             SPEC.section("retention", StreamSpec::retention)
@@ -223,7 +225,8 @@ public final class StreamFields {
                         mirror(spec, self.qualified()),
                         spec.find(OFFSETS).orElse(null),
                         timestamps(spec),
-                        spec.get(WAS_COMPACTED)));
+                        spec.get(WAS_COMPACTED),
+                        false));
     }
 
     private static Timestamps timestamps(FieldSource spec) {

@@ -62,7 +62,8 @@ import java.util.List;
  *       version 8; groups: types, laterWithin and commitWithin in the metadata, consumer entries 26 and 27, settlement 21, snapshots of versions 5 and 6</td></tr>
  *   <tr><td>19</td><td>metadata: the stream of the plugins' locks</td></tr>
  *   <tr><td>20</td><td>metadata: the choices of groups, retention.unfinished, the streams and marks
- *       of groups' own dead letters</td></tr>
+ *       of groups' own dead letters, growing streams, mirror.recordsOnly and the objects that a mirror
+ *       lacks</td></tr>
  *   <tr><td>20</td><td>pipelines: specifications of version 6, entries from 100 on, snapshots of
  *       version 9, the task flags 16384 and 32768; groups: consumer entry 28, the dead-letter
  *       targets for own and for dropped letters</td></tr>

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param mirror null unless the stream is a read-only copy
  * @param offsets null in a document that leaves the kind as it is, and in a stored spaced stream
  * @param wasCompacted whether key compaction has been turned off, so that the log may have holes
+ * @param grows whether nobody has chosen the replicas, and they are still below the cluster's
+ *     default
  */
 public record StreamSpec(
         StreamType type,
@@ -24,7 +26,8 @@ public record StreamSpec(
         @Nullable MirrorSpec mirror,
         @Nullable OffsetKind offsets,
         Timestamps timestamps,
-        boolean wasCompacted)
+        boolean wasCompacted,
+        boolean grows)
         implements Spec {
     public static final int MAX_PARTITIONS = 10_000;
     public static final int MAX_REPLICAS = 7;
@@ -54,6 +57,7 @@ public record StreamSpec(
                 null,
                 null,
                 Timestamps.PRODUCER,
+                false,
                 false);
     }
 
@@ -64,19 +68,24 @@ public record StreamSpec(
     }
 
     public StreamSpec withPartitions(int count) {
-        return withSizes(count, replicas, retention, maxRecordSize);
+        return withSizes(count, replicas, grows, retention, maxRecordSize);
     }
 
+    /** Returns the stream with a chosen number of replicas. */
     public StreamSpec withReplicas(int count) {
-        return withSizes(partitions, count, retention, maxRecordSize);
+        return withReplicas(count, false);
+    }
+
+    public StreamSpec withReplicas(int count, boolean growing) {
+        return withSizes(partitions, count, growing, retention, maxRecordSize);
     }
 
     public StreamSpec withRetention(Retention kept) {
-        return withSizes(partitions, replicas, kept, maxRecordSize);
+        return withSizes(partitions, replicas, grows, kept, maxRecordSize);
     }
 
     public StreamSpec withMaxRecordSize(DataSize size) {
-        return withSizes(partitions, replicas, retention, size);
+        return withSizes(partitions, replicas, grows, retention, size);
     }
 
     public StreamSpec withMirror(@Nullable MirrorSpec origin) {
@@ -143,11 +152,12 @@ public record StreamSpec(
                         (mirror == null ? "" : ", mirror=" + mirror)
                                 + (offsets == null ? "" : ", offsets=" + offsets)
                                 + (timestamps.equals(Timestamps.PRODUCER) ? "" : ", " + timestamps)
-                                + (wasCompacted ? ", wasCompacted" : ""));
+                                + (wasCompacted ? ", wasCompacted" : "")
+                                + (grows ? ", grows" : ""));
     }
 
     private StreamSpec withSizes(
-            int partitions, int replicas, Retention retention, DataSize maxRecordSize) {
+            int partitions, int replicas, boolean grows, Retention retention, DataSize maxRecordSize) {
         return new StreamSpec(
                 type,
                 partitions,
@@ -158,7 +168,8 @@ public record StreamSpec(
                 mirror,
                 offsets,
                 timestamps,
-                wasCompacted);
+                wasCompacted,
+                grows);
     }
 
     private StreamSpec withLog(
@@ -176,6 +187,7 @@ public record StreamSpec(
                 mirror,
                 offsets,
                 timestamps,
-                wasCompacted);
+                wasCompacted,
+                grows);
     }
 }

@@ -20,6 +20,7 @@ import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.WorkSpec;
 import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.SourceFile;
+import io.hadron.operations.schema.ObjectFacts;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -75,6 +76,9 @@ final class ChangedDefaults {
         STRUCTURED_EVENTS(
                 "a structured CloudEvent that also has the header ce_type arrives as its data, without the envelope",
                 "let handlers that parse such an envelope accept the data too, before the upgrade"),
+        GROWING_REPLICAS(
+                "the stream gains replicas up to cluster.defaultReplicas, or three, as soon as there are enough nodes",
+                "write its replicas again, after the upgrade"),
         UNCHECKED(
                 "the effect is unknown, since this version cannot read the document",
                 "compare the document with the changelog");
@@ -139,6 +143,9 @@ final class ChangedDefaults {
                 DdlParser.parse(List.of(new SourceFile(name, info.yaml()))).documents();
         if (parsed.isEmpty()) {
             add(Rule.UNCHECKED, name);
+        }
+        if (info.ref().kind().equals("Stream") && ObjectFacts.of(info).growsFrom() > 0) {
+            add(Rule.GROWING_REPLICAS, name);
         }
         for (DesiredObject document : parsed) {
             specs.put(document.ref(), document.spec());

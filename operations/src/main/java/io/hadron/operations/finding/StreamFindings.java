@@ -7,6 +7,7 @@ import io.hadron.core.fields.StreamHazard;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.ddl.DocumentView;
 import io.hadron.operations.DocumentViews;
+import io.hadron.operations.schema.ObjectFacts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -61,7 +62,9 @@ final class StreamFindings {
     }
 
     private static Stream<Finding> hazards(ObjectInfo stream, DocumentView document) {
-        int replicas = document.spec().find(StreamFields.REPLICAS).orElse(1);
+        int replicas = document.spec()
+                        .find(StreamFields.REPLICAS)
+                        .orElseGet(() -> Math.max(1, ObjectFacts.of(stream).growsFrom()));
         boolean limited = document.spec().has(StreamFields.TIMESTAMP_LIMITS);
         return StreamHazard.of(replicas, limited, document.labels()).stream()
                 .map(hazard -> of(stream, hazard));

@@ -55,6 +55,14 @@ public final class ObjectFacts {
         return facts.path("maxRecordBytes").asLong();
     }
 
+    /**
+     * Returns the present replicas of a stream that gains more as nodes join, or will after the
+     * upgrade; 0 = another object.
+     */
+    public int growsFrom() {
+        return facts.path("growsFrom").asInt();
+    }
+
     /** Returns true for a paused schedule. */
     public boolean paused() {
         return facts.path("paused").asBoolean();

@@ -47,6 +47,10 @@ public record StoredObject(
                                     StreamFields.MAX_RECORD_SIZE,
                                     new DataSize(facts.maxRecordBytes()));
         }
+        if (info.ref().kind().equals("Stream") && !spec.has(StreamFields.REPLICAS)) {
+            // The document of a growing stream lacks the number, so that a copy of it grows too.
+            spec = spec.with(StreamFields.REPLICAS, Math.max(1, ObjectFacts.of(info).growsFrom()));
+        }
         return new StoredObject(
                 info.ref().kind(),
                 info.ref().namespace(),

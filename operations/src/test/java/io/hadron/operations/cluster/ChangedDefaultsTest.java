@@ -64,6 +64,19 @@ class ChangedDefaultsTest {
     }
 
     @Test
+    void aStreamIsNamedIfItsNodeSaysThatItWillGrow() {
+        ObjectInfo early = object("Stream", "early", "replicas: 1");
+        List<ObjectInfo> stored =
+                List.of(
+                        new ObjectInfo(early.ref(), 1, 1, early.yaml(), "{\"growsFrom\":1}", "", 0),
+                        object("Stream", "chosen", "replicas: 1"));
+        assertThat(ChangedDefaults.of(stored))
+                .singleElement()
+                .satisfies(change ->
+                        assertThat(change.objects()).containsExactly("Stream/default/early"));
+    }
+
+    @Test
     void aDeadLetterStreamWithATimeIsNamed() {
         List<ObjectInfo> stored =
                 List.of(

@@ -26,6 +26,7 @@ import io.hadron.core.cluster.MetadataCommand.SetNodeProperties;
 import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.RaiseStarts;
+import io.hadron.core.cluster.ResizeStreams;
 import io.hadron.core.cluster.TierCommand;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
@@ -91,6 +92,7 @@ public final class CommandCodec {
             case HealCommand heal -> out.setHeal(HealingCodec.encode(heal));
             case TierCommand tier -> out.setTier(TierCodec.encode(tier));
             case RaiseStarts starts -> out.setRaiseStarts(StartCodec.encode(starts));
+            case ResizeStreams resize -> out.setResizeStreams(SpecCodec.encode(resize));
             case MetadataCommand.PauseSchedule pause ->
                     out.setPauseSchedule(ScheduleCodec.encode(pause));
             case MirrorCommand.Promote promote -> out.setPromote(MirrorCodec.encode(promote));
@@ -157,6 +159,7 @@ public final class CommandCodec {
             case MIRROR_REPORT -> MirrorCodec.decode(command.getMirrorReport());
             case MARK_DORMANT -> DormancyCodec.decode(command.getMarkDormant());
             case RAISE_STARTS -> StartCodec.decode(command.getRaiseStarts());
+            case RESIZE_STREAMS -> SpecCodec.decode(command.getResizeStreams());
             case TIER -> TierCodec.decode(command.getTier());
             case WAKE -> DormancyCodec.decode(command.getWake());
             case HEAL -> HealingCodec.decode(command.getHeal());

@@ -1,6 +1,7 @@
 package io.hadron.raft.codec;
 
 import com.google.protobuf.ByteString;
+import io.hadron.core.cluster.ResizeStreams;
 import io.hadron.core.machine.MalformedConsumerDataException;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.DataSize;
@@ -32,6 +33,7 @@ import io.hadron.proto.wire.CrcOnFailure;
 import io.hadron.proto.wire.CrcOpenTransactions;
 import io.hadron.proto.wire.CrcOrdering;
 import io.hadron.proto.wire.CrcPosition;
+import io.hadron.proto.wire.CrcResizeStreams;
 import io.hadron.proto.wire.CrcStreamSpec;
 import io.hadron.proto.wire.CrcStreamType;
 import java.time.Duration;
@@ -94,6 +96,7 @@ final class SpecCodec {
         }
         encode(spec.timestamps(), out);
         return out.setWasCompacted(spec.wasCompacted())
+                .setGrows(spec.grows())
                 .setDeletesUnfinished(spec.retention().deletesUnfinished())
                 .build();
     }
@@ -146,7 +149,21 @@ final class SpecCodec {
                         spec.getBrokerTimestamps(),
                         spec.hasMaxPastMs() ? Duration.ofMillis(spec.getMaxPastMs()) : null,
                         spec.hasMaxFutureMs() ? Duration.ofMillis(spec.getMaxFutureMs()) : null),
-                spec.getWasCompacted());
+                spec.getWasCompacted(),
+                spec.getGrows());
+    }
+
+    static CrcResizeStreams encode(ResizeStreams command) {
+        return CrcResizeStreams.newBuilder()
+                .setLeast(command.least())
+                .setMost(command.most())
+                .setGoal(command.goal())
+                .setTimeMs(command.timeMs())
+                .build();
+    }
+
+    static ResizeStreams decode(CrcResizeStreams in) {
+        return new ResizeStreams(in.getLeast(), in.getMost(), in.getGoal(), in.getTimeMs());
     }
 
     static OmittedCounts omitted(CrcStreamSpec spec) {

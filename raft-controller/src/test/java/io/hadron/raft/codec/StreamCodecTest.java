@@ -3,6 +3,7 @@ package io.hadron.raft.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.ResizeStreams;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
@@ -14,6 +15,7 @@ import io.hadron.core.model.OmittedCounts;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StreamSpec;
 import io.hadron.core.model.Timestamps;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,13 +35,24 @@ class StreamCodecTest {
     void eachFieldIsKeptAndHasItsOwnFingerprint() {
         List<StreamSpec> all =
                 Stream.concat(
-                                Stream.of(PLAIN, PLAIN.withOffsets(OffsetKind.SPACED)),
+                                Stream.of(
+                                        PLAIN,
+                                        PLAIN.withOffsets(OffsetKind.SPACED),
+                                        PLAIN.withReplicas(1, true)),
                                 OF_LEVEL_17.stream())
                         .toList();
         assertThat(all)
                 .map(spec -> SpecCodec.decode(SpecCodec.encode(spec, OmittedCounts.NONE)))
                 .isEqualTo(all);
         assertThat(all).map(spec -> spec.fingerprint()).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aResizeIsKeptAndStaysOutOfAnOlderLog() {
+        var resize = new ResizeStreams(2, 4, 3, 5);
+        assertThat(CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(resize))))
+                .isEqualTo(resize);
+        assertThat(FeatureLevelGate.isTooNew(MetadataState.genesis(), resize)).isTrue();
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.cluster.planner.Consequences;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
+import io.hadron.core.cluster.planner.ReplicaGrowth;
 import io.hadron.core.cluster.planner.SystemDocuments;
 import io.hadron.core.fields.IgnoredConfigs;
 import io.hadron.core.fields.StreamHazard;
@@ -56,6 +57,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -262,6 +264,7 @@ final class SchemaAnswers {
 
         List<String> kinds = List.of(request.getKind().split(",", Kind.values().length));
         Set<String> namedConfigs = new HashSet<>();
+        Predicate<SchemaObject.StreamInfo> growing = ReplicaGrowth.growing(view);
         for (SchemaObject object : view.objects()) {
             if (!isListed(object, request)) {
                 continue;
@@ -278,7 +281,7 @@ final class SchemaAnswers {
                     && (ref.kind().isClusterWide() || matches(request.getNamespace(), namespace))
                     && matches(request.getName(), ref.name())
                     && (!request.getHazardous() || isHazardous(object, namedConfigs))) {
-                response.addObjects(info(new Redaction(guard).of(object), view.featureLevel()));
+                response.addObjects(info(new Redaction(guard).of(object), view.featureLevel(), growing));
             }
         }
         return response.build();
@@ -326,7 +329,11 @@ final class SchemaAnswers {
         }
         DescribeResponse.Builder response =
                 DescribeResponse.newBuilder()
-                        .setObject(info(object, metadata.get().featureLevel()));
+                        .setObject(
+                                info(
+                                        object,
+                                        metadata.get().featureLevel(),
+                                        stream -> stream.spec().grows()));
         if (object instanceof SchemaObject.StreamInfo stream) {
             response.addAllPartitions(partitions.of(stream));
         } else if (object instanceof SchemaObject.GroupInfo group) {
@@ -374,10 +381,14 @@ final class SchemaAnswers {
         };
     }
 
-    private ObjectInfo info(SchemaObject object, int level) {
+    private ObjectInfo info(
+            SchemaObject object, int level, Predicate<SchemaObject.StreamInfo> growing) {
         Managed managed = object.meta().managed();
         JsonText facts =
                 switch (object) {
+                    case SchemaObject.StreamInfo stream when growing.test(stream) ->
+                            Objects.requireNonNullElseGet(facts(stream), JsonText::new)
+                                    .put("growsFrom", stream.spec().replicas());
                     case SchemaObject.StreamInfo stream -> facts(stream);
                     // A backup saves the pause with the document.
                     case SchemaObject.ScheduleInfo schedule when schedule.paused() ->

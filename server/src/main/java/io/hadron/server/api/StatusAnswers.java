@@ -4,7 +4,7 @@ import io.hadron.core.cluster.Dormancy;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.controller.ControllerMember;
 import io.hadron.core.cluster.machine.LevelPlan;
-import io.hadron.core.cluster.planner.SystemStreams;
+import io.hadron.core.cluster.planner.ReplicaGrowth;
 import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.cluster.quorum.OnlyCopies;
 import io.hadron.core.model.ControlGroup;
@@ -261,8 +261,7 @@ public final class StatusAnswers {
     private static boolean isGrowing(MetadataView view, ControlGroup group, long usableNodes) {
         var stream = view.stream(group.stream());
         return stream != null
-                && group.replicas().size() < Math.min(stream.spec().replicas(), usableNodes)
-                && !SystemStreams.contains(stream.name());
+                && group.replicas().size() < Math.min(ReplicaGrowth.wanted(stream), usableNodes);
     }
 
     private static GroupTrouble.Builder trouble(

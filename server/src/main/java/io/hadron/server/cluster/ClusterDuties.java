@@ -5,6 +5,7 @@ import io.hadron.core.cluster.HealCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.ResizeStreams;
 import io.hadron.core.cluster.controller.MembershipResult;
 import io.hadron.core.cluster.controller.SubmitResult;
 import io.hadron.core.cluster.controller.VoterChanges;
@@ -15,6 +16,8 @@ import io.hadron.core.cluster.leadership.AwaitedNodes;
 import io.hadron.core.cluster.leadership.TermRests;
 import io.hadron.core.cluster.placement.HeapRoom;
 import io.hadron.core.cluster.placement.Rebalancer;
+import io.hadron.core.cluster.planner.ReplicaGrowth;
+import io.hadron.core.cluster.planner.StreamDefaults;
 import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupId;
@@ -58,6 +61,7 @@ final class ClusterDuties implements AutoCloseable {
     private final PeerReports reports;
     private final HealWatch healing;
     private final BooleanSupplier deposing;
+    private final StreamDefaults defaults;
     private final Semaphore wakes = new Semaphore(0);
     private final Thread thread;
     private final TermRests rests = new TermRests();
@@ -65,7 +69,7 @@ final class ClusterDuties implements AutoCloseable {
     private final AwaitedNodes awaited = new AwaitedNodes();
     private CompletableFuture<?> seating = CompletableFuture.completedFuture(null);
 
-    /** The last change of the number of replicas of the system streams. */
+    /** The last change of the number of replicas of streams that follow the cluster. */
     private CompletableFuture<?> adapting = CompletableFuture.completedFuture(null);
 
     private volatile boolean stopped;
@@ -86,12 +90,14 @@ final class ClusterDuties implements AutoCloseable {
             SyncSurvey sync,
             PeerReports reports,
             HealWatch healing,
-            BooleanSupplier deposing) {
+            BooleanSupplier deposing,
+            StreamDefaults defaults) {
         this.controller = controller;
         this.sync = sync;
         this.reports = reports;
         this.healing = healing;
         this.deposing = deposing;
+        this.defaults = defaults;
         this.thread = Thread.ofVirtual().name("cluster-duties").unstarted(this::loop);
     }
 
@@ -138,14 +144,8 @@ final class ClusterDuties implements AutoCloseable {
             return;
         }
         MetadataView view = controller.current();
-        ChangeSet replicas = SystemStreams.adaptation(view);
-        if (replicas != null && adapting.isDone()) {
-            adapting =
-                    controller
-                            .submit(
-                                    MetadataCommand.ApplyChangeSet.of(
-                                            replicas, System.currentTimeMillis()))
-                            .toCompletableFuture();
+        if (adapting.isDone()) {
+            adaptReplicas(view);
         }
         if (view.nodes().size() < 2 && controller.members().size() < 2) {
             sync.forget();
@@ -163,6 +163,20 @@ final class ClusterDuties implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             LOG.error("a duty of the cluster controller's leader failed", e);
+        }
+    }
+
+    private void adaptReplicas(MetadataView view) {
+        long now = System.currentTimeMillis();
+        ResizeStreams growth = ReplicaGrowth.adaptation(view, defaults, now);
+        ChangeSet own = SystemStreams.adaptation(view, defaults.goal());
+        if (growth.isDue(view)) {
+            adapting = controller.submit(growth).toCompletableFuture();
+        } else if (own != null) {
+            adapting =
+                    controller
+                            .submit(MetadataCommand.ApplyChangeSet.of(own, now))
+                            .toCompletableFuture();
         }
     }
 

@@ -3,6 +3,7 @@ package io.hadron.server.cluster;
 import io.hadron.control.courier.Couriers;
 import io.hadron.control.quota.DiskUsageSurvey;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.StreamDefaults;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
 import io.hadron.proto.wire.peer.SystemFlush;
@@ -118,7 +119,7 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /** Begins to take part in the cluster. The node must be registered. */
-    public void begin(PeerNetwork network, ClusterController controller) {
+    public void begin(PeerNetwork network, ClusterController controller, StreamDefaults defaults) {
         LogSurvey survey = new LogSurvey(self, network, groups);
         LeaderWatch leaders = new LeaderWatch(self, controller, survey, network::isUp);
         ReplicaSizes sizes = new ReplicaSizes(groups::stateBytes, network::send);
@@ -147,7 +148,7 @@ public final class ClusterMember implements AutoCloseable {
                                         groups.failedCompactions()),
                         network::send);
         ClusterDuties duties =
-                new ClusterDuties(controller, sync, reports, healing, failover::isDeposing);
+                new ClusterDuties(controller, sync, reports, healing, failover::isDeposing, defaults);
         parts =
                 new MemberParts(
                         network,

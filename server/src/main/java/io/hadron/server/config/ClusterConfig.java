@@ -1,6 +1,7 @@
 package io.hadron.server.config;
 
 import io.hadron.core.cluster.planner.ReplicaMinimum;
+import io.hadron.core.cluster.planner.StreamDefaults;
 import io.hadron.core.model.DurationText;
 import io.hadron.core.model.StreamSpec;
 import java.time.Duration;
@@ -53,8 +54,8 @@ public record ClusterConfig(
         @Setting(
                         value = "0",
                         doc =
-                                "Replicas of a new stream that names no number; 0 means three, or fewer in a"
-                                        + " smaller cluster. Give all nodes the same value.")
+                                "Replicas of a stream that names no number; 0 means three. In a smaller cluster,"
+                                        + " the stream gains them as nodes join. Give all nodes the same value.")
                 int defaultReplicas,
         @Setting(
                         value = "1",
@@ -103,6 +104,10 @@ public record ClusterConfig(
     /** The secrets that this node accepts, its own first. Empty if no other node may join. */
     public List<String> secrets() {
         return Stream.of(secret, otherSecret).filter(text -> !text.isEmpty()).distinct().toList();
+    }
+
+    public StreamDefaults streamDefaults() {
+        return new StreamDefaults(defaultPartitions, defaultReplicas);
     }
 
     /** Returns {@code minDefaultReplicas}, or {@code defaultReplicas} if that is lower. */

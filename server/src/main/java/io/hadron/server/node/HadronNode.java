@@ -329,7 +329,8 @@ public final class HadronNode implements AutoCloseable {
             return;
         }
         groups.peers().open(peers);
-        parts.add(groups.member()).begin(peers, controller.controller());
+        parts.add(groups.member())
+                .begin(peers, controller.controller(), config.cluster().streamDefaults());
         peers.begin(
                 new PeerSelf(
                         store.identity().clusterId(),

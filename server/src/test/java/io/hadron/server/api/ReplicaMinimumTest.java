@@ -64,8 +64,10 @@ class ReplicaMinimumTest {
             admin.nodeMode("3", NodeMode.CORDONED);
             assertRejected(first, other -> other.createStream("orders"), "node 2 is cordoned");
             admin.nodeMode("2", NodeMode.ACTIVE);
-            assertThat(created(first, "orders")).contains("replicas: 2");
+            assertThat(created(first, "orders")).doesNotContain("replicas");
+
             admin.nodeMode("3", NodeMode.ACTIVE);
+            InProcessBroker.until(() -> created(first, "orders").contains("replicas: 3"));
             cluster.stop(3);
             assertThat(created(first, "invoices")).contains("replicas: 3");
         }

@@ -36,13 +36,40 @@ class StreamDefaultsTest {
                             field.field().equals("spec.partitions") && field.to().equals("4"));
             long version = admin.apply(fresh).version();
             assertThat(admin.apply(fresh).version()).isEqualTo(version);
-            assertThat(yaml(node, "new")).contains("partitions: 4", "replicas: 1");
+            assertThat(yaml(node, "new")).contains("partitions: 4").doesNotContain("replicas");
 
             node.apply("{kind: Stream, metadata: {name: own}, spec: {partitions: 2}}");
             node.apply("{kind: Stream, metadata: {name: table}, spec: {type: OutTable}}");
             assertThat(admin.metadata(List.of("own", "table")))
                     .extracting(stream -> stream.partitions().size())
                     .containsExactly(2, 1);
+        }
+    }
+
+    @Test
+    void anEarlyStreamAndItsGroupsOutliveTheFirstNode() {
+        String secret = "cluster.secret=the-secret-of-a-cluster-in-a-test";
+        try (var first = new InProcessNode(secret, "node.id=first")) {
+            first.apply("Stream", "early", "");
+            first.apply("Group", "billing", "stream: early");
+            first.apply("Stream", "single", "replicas: 1");
+            String join = "cluster.join=" + first.address();
+            try (var second = new InProcessNode(secret, join, "node.id=second");
+                    var _ = new InProcessNode(secret, join, "node.id=third")) {
+                var admin = second.client().admin();
+                InProcessBroker.until(() -> yaml(first, "early").contains("replicas: 3"));
+                InProcessBroker.until(() -> {
+                    var status = admin.status();
+                    return status.groups().underReplicated() == 0
+                            && status.controllerVoters().size() == 3;
+                });
+                assertThat(yaml(first, "single")).contains("replicas: 1");
+
+                first.stop();
+                InProcessBroker.patiently()
+                        .ignoreExceptions()
+                        .until(() -> admin.group("billing").isComplete());
+            }
         }
     }
 

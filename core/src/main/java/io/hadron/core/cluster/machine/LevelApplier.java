@@ -76,6 +76,7 @@ final class LevelApplier {
     /** Groups and pipelines log their other new defaults, for which they need leaders. */
     private static void adoptSafeDefaults(
             MetadataState before, MetadataEditor editor, long timeMs) {
+        new ResizeApplier(before, editor).markStored(timeMs);
         ObjectApplier.addSourceHolds(editor, timeMs);
         List<AppliedChange> ordered = new KeyOrderApplier(editor, timeMs).apply();
         var _ = new RequestMemory(before, editor).conclude(ordered, timeMs);

@@ -25,6 +25,7 @@ import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.RaiseStarts;
+import io.hadron.core.cluster.ResizeStreams;
 import io.hadron.core.cluster.TierCommand;
 import io.hadron.core.cluster.state.Counters;
 import io.hadron.core.cluster.state.MetadataEditor;
@@ -85,6 +86,7 @@ public final class MetadataMachine {
                     case MetadataCommand.PauseSchedule pause ->
                             PauseApplier.apply(state, editor, pause);
                     case RaiseStarts starts -> StartApplier.apply(editor, starts);
+                    case ResizeStreams resize -> new ResizeApplier(state, editor).apply(resize);
                     case TierCommand tier -> new TierApplier(state, editor).apply(tier);
                     case RaiseLevel raise -> new LevelApplier(state, editor).apply(raise);
                     case AllocateProducerIds request -> apply(editor, request);

@@ -72,11 +72,6 @@ public final class Placement {
         return (int) view.nodes().stream().filter(NodeInfo::isUsable).count();
     }
 
-    /** Returns the replicas of a new stream whose author has chosen no number: at most three. */
-    public static int defaultReplicas(MetadataView view) {
-        return Math.clamp(usable(view), 1, 3);
-    }
-
     /** The number of nodes that are up and may hold new replicas. */
     public static int usableNow(MetadataView view) {
         return (int) view.nodes().stream().filter(n -> n.isUsable() && n.isUp()).count();

@@ -196,14 +196,7 @@ final class ObjectPlanner {
                         ? existing
                         : null;
         int nodes = Placement.usable(state);
-        StreamSpec spec =
-                wish.omitted()
-                        .fill(
-                                given,
-                                now == null ? 1 : now.spec().partitions(),
-                                now == null
-                                        ? Placement.defaultReplicas(state)
-                                        : now.spec().replicas());
+        StreamSpec spec = wish.omitted().fill(given, now == null ? blank(wish) : now.spec());
         spec = MirrorRules.followed(wish, now, spec, problems);
         StreamSpec before = now == null ? null : now.spec();
         spec =
@@ -216,6 +209,12 @@ final class ObjectPlanner {
             checkStreamChange(wish, now.spec(), spec);
         }
         return new Target(wish.labels(), spec);
+    }
+
+    /** Returns the counts of a new stream. Hadron's own streams follow the cluster for ever. */
+    private StreamSpec blank(DesiredObject wish) {
+        StreamSpec usual = StreamDefaults.USUAL.withReplicas(state, StreamSpec.standard());
+        return SystemStreams.isOwn(wish.name()) ? usual.withReplicas(usual.replicas()) : usual;
     }
 
     private void checkStreamChange(DesiredObject wish, StreamSpec now, StreamSpec next) {

@@ -126,6 +126,7 @@ public final class OwnedObjects {
                 null,
                 null,
                 Timestamps.PRODUCER,
+                false,
                 false);
     }
 

@@ -3,6 +3,7 @@ package io.hadron.core.cluster.planner;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.placement.Placement;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.StreamSpec;
@@ -13,14 +14,27 @@ import java.util.List;
  * A node's settings for new streams. The node writes them into the documents that it sends, since
  * all members of the cluster controller must plan alike.
  *
- * @param replicas 0 = {@link Placement#defaultReplicas}
+ * @param replicas 0 = three
  */
 public record StreamDefaults(int partitions, int replicas) {
+    /** The settings of a node that has chosen none. */
+    static final StreamDefaults USUAL = new StreamDefaults(1, 0);
+
+    /** Returns the replicas of a stream in a cluster that has enough nodes. */
+    public int goal() {
+        return replicas == 0 ? ReplicaGrowth.USUAL_REPLICAS : replicas;
+    }
+
     /** Returns the default, or the number of usable nodes if that is lower. */
     public int replicasIn(MetadataView view) {
-        return replicas == 0
-                ? Placement.defaultReplicas(view)
-                : Math.clamp(Placement.usable(view), 1, replicas);
+        return Math.clamp(Placement.usable(view), 1, goal());
+    }
+
+    /** Returns a new stream with the replicas that it gets now, and with the claim to the rest. */
+    public StreamSpec withReplicas(MetadataView view, StreamSpec stream) {
+        int count = replicasIn(view);
+        return stream.withReplicas(
+                count, count < goal() && view.featureLevel() >= FeatureLevel.SAFE_DEFAULTS);
     }
 
     /** Returns false if the documents mean the same without these defaults, in any state. */
@@ -74,7 +88,8 @@ public record StreamDefaults(int partitions, int replicas) {
 
     private DesiredObject filled(MetadataView view, DesiredObject document, StreamSpec wish) {
         int count = lacksPartitions(document, wish) ? partitions : 1;
-        StreamSpec whole = document.omitted().fill(wish, count, replicasIn(view));
+        StreamSpec whole =
+                document.omitted().fill(wish, withReplicas(view, wish.withPartitions(count)));
         return new DesiredObject(document.name(), document.labels(), whole, document.origin());
     }
 }

@@ -42,12 +42,15 @@ public final class SystemStreams {
     /** The streams with records for clients. They are created together. */
     public static final List<QualifiedName> READABLE = List.of(EVENTS, AUDIT, METRICS);
 
-    private static final int REPLICAS = 3;
-
     private SystemStreams() {}
 
     public static boolean contains(QualifiedName name) {
         return name.namespace().equals(NamespaceName.SYSTEM);
+    }
+
+    /** Returns true for a system stream, and for one that a group, connector or job owns. */
+    static boolean isOwn(QualifiedName name) {
+        return contains(name) || name.name().isOwned();
     }
 
     /** Returns true if the {@link #READABLE} streams exist. */
@@ -77,9 +80,11 @@ public final class SystemStreams {
     /**
      * Returns the change that adapts the replicas to the cluster, or null if they fit. The number
      * falls only when nodes are removed: a node that is down, cordoned or drained may return.
+     *
+     * @param goal the cluster's default, which counts if it is above three
      */
-    public static @Nullable ChangeSet adaptation(MetadataView view) {
-        int possible = possible(view);
+    public static @Nullable ChangeSet adaptation(MetadataView view, int goal) {
+        int possible = Math.max(possible(view), Math.min(Placement.usable(view), goal));
         return resized(view, now -> Math.max(possible, Math.min(now, view.nodes().size())));
     }
 
@@ -89,8 +94,8 @@ public final class SystemStreams {
     }
 
     /**
-     * Returns true if a running, drained node holds replicas of system or owned streams and of no
-     * other.
+     * Returns true if a running, drained node holds replicas only of system, owned and growing
+     * streams.
      */
     public static boolean aloneKeep(MetadataView view, NodeId id) {
         NodeInfo node = view.node(id);
@@ -98,6 +103,9 @@ public final class SystemStreams {
             return false;
         }
         Set<ObjectId> own = new TreeSet<>(all(view).stream().map(StreamInfo::id).toList());
+        view.streams().stream()
+                .filter(stream -> stream.spec().grows())
+                .forEach(stream -> own.add(stream.id()));
         List<ControlGroup> held =
                 view.controlGroupsOn(id).stream().filter(group -> group.isHeldBy(id)).toList();
         return !held.isEmpty() && held.stream().allMatch(group -> own.contains(group.stream()));
@@ -137,7 +145,7 @@ public final class SystemStreams {
 
     /** The replicas of a new stream that follows the size of the cluster. */
     public static int possible(MetadataView view) {
-        return Math.clamp(Placement.usable(view), 1, REPLICAS);
+        return StreamDefaults.USUAL.replicasIn(view);
     }
 
     static DesiredObject stream(

@@ -53,7 +53,7 @@ final class ObjectRoutes {
                     "replicas",
                     1,
                     Integer.MAX_VALUE,
-                    "Default: cluster.defaultReplicas, or one on each node, at most 3.");
+                    "Default: cluster.defaultReplicas, or 3, as soon as there are enough nodes.");
     private static final Param<Duration> RETENTION =
             Param.retention("retention", "How long to keep records, such as 7d. Default: forever.");
     private static final Param<Duration> LOCAL_TIME =

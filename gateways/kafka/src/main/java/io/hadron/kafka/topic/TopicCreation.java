@@ -101,7 +101,12 @@ record TopicCreation(
                                         ? null
                                         : OffsetKind.DENSE);
         Labels labels = new Labels(new TopicLabels(Map.of(), inherited).labels());
-        return new TopicConfigs(spec, labels, new TopicMapping(largestRecord, view.featureLevel()))
+        TopicMapping mapping = new TopicMapping(largestRecord, view.featureLevel());
+        StreamSpec usual = defaults.withReplicas(view, spec);
+        if (factor == -1 && usual.grows()) {
+            return new TopicConfigs(usual, labels, mapping);
+        }
+        return new TopicConfigs(spec, labels, mapping)
                 .withFactor(
                         factor == -1 ? defaults.replicasIn(view) : factor, Placement.usable(view));
     }

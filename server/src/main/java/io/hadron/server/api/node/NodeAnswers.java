@@ -5,11 +5,13 @@ import io.hadron.core.cluster.HealCommand;
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.ResizeStreams;
 import io.hadron.core.cluster.controller.MembershipResult;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.placement.Drains;
 import io.hadron.core.cluster.placement.HeapRoom;
 import io.hadron.core.cluster.planner.RecoveryLosses;
+import io.hadron.core.cluster.planner.ReplicaGrowth;
 import io.hadron.core.cluster.planner.SystemStreams;
 import io.hadron.core.cluster.quorum.OnlyCopies;
 import io.hadron.core.model.AuditRecord;
@@ -199,8 +201,8 @@ record NodeAnswers(
     }
 
     /**
-     * Takes the replicas of the system streams from a drained node, if no other node has room for
-     * them.
+     * Takes the replicas of system, owned and growing streams from a drained node, if no other node
+     * has room for them.
      */
     private MetadataView withoutSystemReplicas(MetadataView before, NodeId id)
             throws RequestFailure, InterruptedException {
@@ -214,6 +216,10 @@ record NodeAnswers(
                                         fewer, System.currentTimeMillis()))
                         instanceof MetadataOutcome.Rejected rejected) {
             throw SchemaWireCodec.rejected(rejected.problems());
+        }
+        ResizeStreams growing = ReplicaGrowth.beforeRemoval(before, System.currentTimeMillis());
+        if (growing.isDue(before)) {
+            var _ = commands.commit(growing);
         }
         long deadline = System.nanoTime() + LEAVE_NANOS;
         MetadataView now = metadata.fresh();

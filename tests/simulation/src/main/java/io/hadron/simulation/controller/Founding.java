@@ -196,6 +196,7 @@ final class Founding {
                         null,
                         null,
                         Timestamps.PRODUCER,
+                        false,
                         false);
         var delivery =
                 new DeliveryPolicy(
