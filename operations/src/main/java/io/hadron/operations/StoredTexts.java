@@ -67,6 +67,11 @@ public final class StoredTexts {
         return REFUSED_STATE.matcher(missing).lookingAt();
     }
 
+    /** Returns whether a part that a point lacks is records that the cluster could not read. */
+    public static boolean isDamage(String missing) {
+        return missing.startsWith("the damaged offsets ");
+    }
+
     /** Returns the whole namespaces among the parts that a backup's point lacks. */
     public static List<String> namespaces(List<String> missing) {
         return missing.stream()

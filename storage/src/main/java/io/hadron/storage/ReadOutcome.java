@@ -27,6 +27,12 @@ public sealed interface ReadOutcome {
     /**
      * The log is damaged at this offset: a check failed, or a batch is missing. Earlier batches can
      * still be read. Another replica must supply the data again; the log is never cut.
+     *
+     * @param end nothing can be read below this offset. The damage may go on
      */
-    record Corrupt(long offset, String what) implements ReadOutcome {}
+    record Corrupt(long offset, long end, String what) implements ReadOutcome {
+        public Corrupt(long offset, String what) {
+            this(offset, offset + 1, what);
+        }
+    }
 }

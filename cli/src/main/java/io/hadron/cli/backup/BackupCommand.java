@@ -85,7 +85,10 @@ public final class BackupCommand {
                     + Plural.of(points, "point")
                     + ", "
                     + Figures.size(result.bytes())
-                    + (result.ok() ? ": all files are intact.\n" : ".\n");
+                    + (result.ok() ? ": all files are intact." : ".")
+                    + (result.incomplete() == 0
+                            ? "\n"
+                            : " Incomplete: " + Plural.of(result.incomplete(), "point") + ".\n");
         }
     }
 

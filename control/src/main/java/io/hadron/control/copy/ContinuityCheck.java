@@ -136,7 +136,7 @@ record ContinuityCheck(
                             then.accept(found);
                             found.forEach(batch -> batch.payload().release());
                         }
-                        case ReadResult.Damaged(long at, String what)
+                        case ReadResult.Damaged(long at, _, String what)
                                 when partition.isTiered(offset) ->
                                 reply.fail(Failures.tierDamaged(partition.place(), at, what));
                         case ReadResult.Deleted _, ReadResult.Damaged _ -> then.accept(List.of());

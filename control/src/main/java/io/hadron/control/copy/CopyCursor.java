@@ -128,6 +128,16 @@ final class CopyCursor {
         return overLoss(partition.visible().first());
     }
 
+    /** Returns the end of the loss that the last step has begun. */
+    long lossEnd() {
+        return lostEnd;
+    }
+
+    /** As {@link #overLoss()}, for offsets that cannot be read. */
+    Step overDamage(long end) {
+        return overLoss(Math.max(next + 1, end));
+    }
+
     private Step overLoss(long lostUntil) {
         noteBeginning();
         List<Payload> batches = new ArrayList<>();

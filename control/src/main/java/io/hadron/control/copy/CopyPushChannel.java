@@ -18,6 +18,7 @@ import io.hadron.proto.wire.CopyPush;
 import io.hadron.proto.wire.Failure;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Pushes a partition to a copy during one term, after the check of the copy's proof. Shard thread
@@ -42,6 +43,7 @@ public final class CopyPushChannel implements PartitionReader {
     private final Runnable wake;
     private final Runnable granted;
     private final Team team;
+    private final boolean passesDamage;
     private long term;
 
     /** The part of the window that a read takes; more than a step before a large batch. */
@@ -79,6 +81,7 @@ public final class CopyPushChannel implements PartitionReader {
         this.window = window;
         this.terms = terms;
         this.team = Team.of(feed.caller().identity());
+        this.passesDamage = request.getPassesDamage();
         this.proof = Continuity.decode(request.getProof().toByteArray());
         this.lastOrigin =
                 request.getLastOrigin() == 0 ? proof.lastOrigin() : request.getLastOrigin();
@@ -102,8 +105,17 @@ public final class CopyPushChannel implements PartitionReader {
                             proof,
                             lastOrigin,
                             team,
-                            Reply.of(this::checked, this::failed))
+                            Reply.of(this::checked, this::unchecked))
                     .start(terms);
+        }
+    }
+
+    /** Damage that prevents the check leaves the proof unproven. An empty copy needs none. */
+    private void unchecked(Failure failure) {
+        if (passesDamage && failure.getCode() == ErrorCode.STORAGE_DAMAGED.number()) {
+            checked(proof.end() == 0 ? "" : failure.getMessage());
+        } else {
+            failed(failure);
         }
     }
 
@@ -267,12 +279,13 @@ public final class CopyPushChannel implements PartitionReader {
                 partition.shard().schedule(RETRY_MS, this::dataArrived);
             }
             case ReadResult.TierWait(String what) -> tierWait = what;
-            case ReadResult.Damaged(long offset, _)
+            case ReadResult.Damaged damaged when passesDamage -> pass(damaged);
+            case ReadResult.Damaged(long offset, _, _)
                     when cursor.isInTier() && offset < partition.firstOffset() ->
                     awaitTrim();
-            case ReadResult.Damaged(long offset, String what) when cursor.isInTier() ->
+            case ReadResult.Damaged(long offset, _, String what) when cursor.isInTier() ->
                     failed(Failures.tierDamaged(partition.place(), offset, what));
-            case ReadResult.Damaged(long offset, String what) ->
+            case ReadResult.Damaged(long offset, _, String what) ->
                     failed(
                             Failures.of(
                                     ErrorCode.STORAGE_DAMAGED,
@@ -299,12 +312,24 @@ public final class CopyPushChannel implements PartitionReader {
                             if (result instanceof ReadResult.Batches(List<StoredBatch> batches)) {
                                 batches.forEach(batch -> batch.payload().release());
                             } else if (result
-                                            instanceof ReadResult.Damaged(long offset, String what)
+                                            instanceof ReadResult.Damaged(long offset, _, String what)
                                     && partition.isTiered(offset)) {
                                 failed(Failures.tierDamaged(partition.place(), offset, what));
                             }
                             partition.shard().schedule(RETRY_MS, this::dataArrived);
                         });
+    }
+
+    private void pass(ReadResult.Damaged damaged) {
+        if (mayPush() && !cursor.isInLoss()) {
+            CopyCursor.Step step = cursor.overDamage(damaged.end());
+            push(
+                    step,
+                    CopyPush.newBuilder()
+                            .setDamagedEnd(cursor.lossEnd())
+                            .setDamage(damaged.what())
+                            .build());
+        }
     }
 
     private void offer(CopyCursor.Step step) {
@@ -320,6 +345,10 @@ public final class CopyPushChannel implements PartitionReader {
     }
 
     private void push(CopyCursor.Step step) {
+        push(step, null);
+    }
+
+    private void push(CopyCursor.Step step, @Nullable CopyPush damage) {
         long bytes = step.bytes();
         unreturned += bytes;
         window.giveBack(-bytes);
@@ -327,6 +356,9 @@ public final class CopyPushChannel implements PartitionReader {
             partition.traffic().delivered(partition.place().stream(), step.records(), bytes);
         }
         tierWait = "";
-        feed.push(cursor.pass(step, tierWait), step.batches());
+        CopyPush header = cursor.pass(step, tierWait);
+        feed.push(
+                damage == null ? header : header.toBuilder().mergeFrom(damage).build(),
+                step.batches());
     }
 }

@@ -216,7 +216,7 @@ public final class LogReader {
                     return new ReadResult.Batches(List.of());
                 }
                 case ReadOutcome.Corrupt corrupt -> {
-                    return new ReadResult.Damaged(corrupt.offset(), corrupt.what());
+                    return new ReadResult.Damaged(corrupt.offset(), corrupt.end(), corrupt.what());
                 }
             }
         }

@@ -20,8 +20,16 @@ public sealed interface ReadResult {
      */
     record TierWait(String what) implements ReadResult {}
 
-    /** The data on disk failed its check. */
-    record Damaged(long offset, String what) implements ReadResult, LogRead {}
+    /**
+     * The data on disk failed its check.
+     *
+     * @param end nothing can be read below this offset. The damage may go on
+     */
+    record Damaged(long offset, long end, String what) implements ReadResult, LogRead {
+        public Damaged(long offset, String what) {
+            this(offset, offset + 1, what);
+        }
+    }
 
     /**
      * The node has no memory for reads now, or is repairing its copy of the log. Retry a little

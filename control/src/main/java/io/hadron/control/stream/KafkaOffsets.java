@@ -88,7 +88,7 @@ public record KafkaOffsets(ReadablePartition partition) {
             case ReadResult.Deleted _ -> outOfRange(from);
             case ReadResult.Overloaded(String what) -> Failures.of(ErrorCode.OVERLOADED, what);
             case ReadResult.TierWait(String what) -> Failures.tierWait(partition.place(), what);
-            case ReadResult.Damaged(long offset, String what) ->
+            case ReadResult.Damaged(long offset, _, String what) ->
                     Failures.of(
                             ErrorCode.STORAGE_DAMAGED,
                             partition.place() + " at offset " + offset + ": " + what);

@@ -59,7 +59,7 @@ class LostPackTest {
                 .isEqualTo(end.offset());
         until(() -> verify(stream).ok());
         assertThat(site.read(name, 2)).hasSize(2);
-        assertThat(missingInBackup(stream)).noneMatch(line -> line.contains(".pack"));
+        assertThat(missingInBackup(stream)).noneMatch(line -> line.contains("damaged"));
     }
 
     private static void decline(String question) {

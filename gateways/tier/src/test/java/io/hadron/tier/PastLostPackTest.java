@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -199,11 +200,11 @@ class PastLostPackTest {
         create(offsets);
         backUp();
         loseTheMiddle();
-        assertThatThrownBy(this::backUp).hasMessageContaining(".pack");
+        assertThat(backUp()).singleElement().asString().contains("the damaged offsets", STREAM);
 
         acceptAsAdvised();
 
-        backUp();
+        assertThat(backUp()).isEmpty();
         assertThat(site.said())
                 .anyMatch(line -> line.contains("2 offsets of " + STREAM + " were lost"));
         // A later point of the chain lacks the same records.
@@ -282,21 +283,24 @@ class PastLostPackTest {
     }
 
     @Test
-    void aTrimIntoTheLostPackIsNotEnough() throws IOException {
+    void aTrimIntoTheLostPackIsNotEnough() throws Exception {
         create("dense");
         loseTheMiddle();
 
         TierTrim.before(site, STREAM, new Position(0, 3), _ -> {});
 
-        assertThatThrownBy(this::backUp).hasMessageContaining(".pack");
+        assertThat(backUp()).singleElement().asString().contains("the damaged offsets 3 of");
     }
 
-    private void backUp() throws Exception {
+    /** Returns the shortfalls of the point. */
+    private List<String> backUp() throws Exception {
+        List<String> lacked = new ArrayList<>();
         var plan = new BackupPlan(List.of(STREAM), BackupPlan.FULL_EVERY, null);
         try (var run =
                 new BackupRun(
                         site, () -> new DirectoryStore(folder), plan, InstantSource.system())) {
-            run.once(_ -> {});
+            run.once(point -> lacked.addAll(point.coverage().shortfalls()));
         }
+        return lacked;
     }
 }

@@ -43,10 +43,28 @@ final class LogReader {
             }
             // The log may have been truncated in the meantime, or its batches may have moved to
             // another file. A missing batch is damage only if neither has happened.
-            if (!(outcome instanceof ReadOutcome.Corrupt)
-                    || (bounds.equals(log.bounds()) && drops == engine.payloads().drops())) {
+            if (!(outcome instanceof ReadOutcome.Corrupt corrupt)) {
                 return outcome;
             }
+            if (bounds.equals(log.bounds()) && drops == engine.payloads().drops()) {
+                return withEnd(log.group, corrupt);
+            }
+        }
+    }
+
+    /** Damage ends with its batch, and a missing batch at the next one. */
+    private ReadOutcome withEnd(long group, ReadOutcome.Corrupt corrupt) {
+        long offset = corrupt.offset();
+        try (LogCursor cursor = LogCursor.ofPositions(engine, group, offset, Long.MAX_VALUE)) {
+            if (!cursor.seek(offset)) {
+                return corrupt;
+            }
+            cursor.readHead();
+            long base = cursor.isDamaged() ? offset : BatchFrame.baseOffset(cursor.head(), 0);
+            return new ReadOutcome.Corrupt(
+                    offset, base > offset ? base : cursor.lastOffset() + 1, corrupt.what());
+        } catch (RocksDBException _) {
+            return corrupt; // the keys are damaged too
         }
     }
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param lineage of the batches; null unless the stream is dense
  * @param proof the proof of the copy with these batches
  * @param done returns the bytes to the window. Run it once, on any thread
+ * @param damage null unless the batches begin a loss that stands for unreadable offsets
  */
 public record CopiedPart(
         long offset,
@@ -22,4 +23,10 @@ public record CopiedPart(
         ByteBuffer batches,
         @Nullable Lineage lineage,
         Continuity proof,
-        Runnable done) {}
+        Runnable done,
+        @Nullable Damage damage) {
+    /**
+     * @param end the offset after the damage. Its gaps may go on in the next parts
+     */
+    public record Damage(long end, String cause) {}
+}

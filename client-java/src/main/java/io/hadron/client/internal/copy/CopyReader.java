@@ -173,6 +173,7 @@ public final class CopyReader implements AutoCloseable {
                             .setWindowBytes(windowBytes)
                             .setWantsIds(request.wantsIds())
                             .setTakesDense(request.takesDense())
+                            .setPassesDamage(request.passesDamage())
                             .build();
             channel = connection.open(Method.COPY_OPEN, header, TIMEOUT, this, this);
         }
@@ -239,8 +240,13 @@ public final class CopyReader implements AutoCloseable {
                             header.getStart(),
                             header.getNeverWritten(),
                             header.getTierWait());
+            CopiedPart.Damage damage =
+                    header.getDamagedEnd() > header.getOffset()
+                            ? new CopiedPart.Damage(header.getDamagedEnd(), header.getDamage())
+                            : null;
             listener.pushed(
-                    new CopiedPart(header.getOffset(), next, ends, batches, lineage, proof, done));
+                    new CopiedPart(
+                            header.getOffset(), next, ends, batches, lineage, proof, done, damage));
         }
 
         private void giveBack(int bytes) {

@@ -12,6 +12,7 @@ import io.hadron.proto.batch.Continuity;
  * @param passesUndecided whether batches of open transactions come as gaps, without a wait
  * @param wantsIds whether deleted offsets come with the ids of their records
  * @param takesDense whether the copy keeps the lineage of a dense stream
+ * @param passesDamage whether offsets that cannot be read come as a loss. Older nodes fail instead
  */
 public record CopyRequest(
         long streamId,
@@ -21,23 +22,24 @@ public record CopyRequest(
         long until,
         boolean passesUndecided,
         boolean wantsIds,
-        boolean takesDense) {
+        boolean takesDense,
+        boolean passesDamage) {
 
     /** Only a copy that may hold the formats of feature level 14 asks for ids. */
     public CopyRequest withIds() {
         return new CopyRequest(
-                streamId, partition, proof, from, until, passesUndecided, true, takesDense);
+                streamId, partition, proof, from, until, passesUndecided, true, takesDense, passesDamage);
     }
 
     /** Returns a request that a dense stream refuses. */
     public CopyRequest spacedOnly() {
         return new CopyRequest(
-                streamId, partition, proof, from, until, passesUndecided, wantsIds, false);
+                streamId, partition, proof, from, until, passesUndecided, wantsIds, false, passesDamage);
     }
 
     /** Asks for all decided batches that the copy lacks. */
     public static CopyRequest following(long streamId, int partition, Continuity proof) {
         return new CopyRequest(
-                streamId, partition, proof, proof.end(), Long.MAX_VALUE, false, false, true);
+                streamId, partition, proof, proof.end(), Long.MAX_VALUE, false, false, true, false);
     }
 }

@@ -128,7 +128,7 @@ final class ReplicaTierReader {
                             : "the pack of offset " + from + " is not known yet");
         }
         return hole.kind() == TierProblem.Kind.DAMAGED
-                ? new ReadResult.Damaged(from, hole.what())
+                ? new ReadResult.Damaged(from, tier.localFirst(), hole.what())
                 : new ReadResult.TierWait(forReaders(hole.what()));
     }
 
@@ -172,7 +172,8 @@ final class ReplicaTierReader {
             then.accept(new ReadResult.Deleted(tier.first()));
         } else if (sure && damage.to() > tier.first()) {
             note(Math.max(from, damage.from()), TierProblem.damaged(damage.what()));
-            then.accept(new ReadResult.Damaged(from, damage.what()));
+            long end = Math.min(damage.to(), tier.localFirst());
+            then.accept(new ReadResult.Damaged(from, end, damage.what()));
         } else {
             afterPause(() ->
                     then.accept(new ReadResult.TierWait(damage.what() + ", and may have expired")));
@@ -228,7 +229,7 @@ final class ReplicaTierReader {
     }
 
     Failure failureOf(ReadResult result) {
-        return result instanceof ReadResult.Damaged(long offset, String what)
+        return result instanceof ReadResult.Damaged(long offset, _, String what)
                 ? Failures.tierDamaged(partition.place(), offset, what)
                 : Failures.tierWait(
                         partition.place(),

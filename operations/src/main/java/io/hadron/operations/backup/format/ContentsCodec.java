@@ -105,6 +105,9 @@ final class ContentsCodec {
             if (partition.start() > 0) {
                 item.put("start", partition.start());
             }
+            if (!partition.damaged().isEmpty()) {
+                addBounds(item.putArray("damaged"), partition.damaged());
+            }
         }
         return line;
     }
@@ -118,12 +121,29 @@ final class ContentsCodec {
                         .put("name", progress.name())
                         .put("head", progress.head())
                         .put("metadata", progress.metadata());
-        ArrayNode bounds = line.putArray("unfinished");
-        OffsetRanges ranges = progress.unfinished();
+        addBounds(line.putArray("unfinished"), progress.unfinished());
+        return line;
+    }
+
+    private static void addBounds(ArrayNode bounds, OffsetRanges ranges) {
         for (int i = 0; i < ranges.size(); i++) {
             bounds.add(ranges.from(i)).add(ranges.to(i));
         }
-        return line;
+    }
+
+    private static OffsetRanges ranges(JsonNode node, String field, long end) {
+        JsonNode bounds = node.path(field);
+        OffsetRanges.Builder ranges = OffsetRanges.builder();
+        long last = 0;
+        for (int i = 0; i < bounds.size(); i += 2) {
+            long from = bounds.path(i).asLong(-1);
+            long to = bounds.path(i + 1).asLong(-1);
+            Fields.require(
+                    last <= from && from < to && to <= end, field + " offsets are out of order");
+            ranges.add(from, to);
+            last = to;
+        }
+        return ranges.build();
     }
 
     private static ObjectNode json(Attachment attachment) {
@@ -226,7 +246,8 @@ final class ContentsCodec {
                             Fields.text(item, "proof"),
                             Fields.number(item, "commonMark"),
                             Fields.number(item, "lostOffsets"),
-                            item.has("start") ? Fields.number(item, "start") : 0));
+                            item.has("start") ? Fields.number(item, "start") : 0,
+                            ranges(item, "damaged", Fields.number(item, "end"))));
         }
         Fields.require(partitions.size() <= MAX_PARTITIONS, "a stream has too many partitions");
         SavedStream stream =
@@ -272,24 +293,13 @@ final class ContentsCodec {
     private void addProgress(JsonNode line) {
         PartitionKey partition = partition(line);
         long head = Fields.number(line, "head");
-        JsonNode bounds = line.path("unfinished");
-        OffsetRanges.Builder unfinished = OffsetRanges.builder();
-        long last = 0;
-        for (int i = 0; i < bounds.size(); i += 2) {
-            long from = bounds.path(i).asLong(-1);
-            long to = bounds.path(i + 1).asLong(-1);
-            Fields.require(
-                    last <= from && from < to && to <= head, "unfinished offsets are out of order");
-            unfinished.add(from, to);
-            last = to;
-        }
         progress.add(
                 new SavedProgress(
                         partition,
                         SavedProgress.Owner.valueOf(Fields.text(line, "owner", NAME)),
                         Fields.text(line, "name"),
                         head,
-                        unfinished.build(),
+                        ranges(line, "unfinished", head),
                         Fields.text(line, "metadata")));
     }
 }

@@ -44,7 +44,9 @@ public record Coverage(int featureLevel, long instances, long heldMs, List<Strin
         if (!lackedNamespaces().isEmpty()) {
             parts.add("the namespaces " + String.join(", ", lackedNamespaces()));
         }
-        missing.stream().filter(StoredTexts::isRefusedState).forEach(parts::add);
+        missing.stream()
+                .filter(part -> StoredTexts.isRefusedState(part) || StoredTexts.isDamage(part))
+                .forEach(parts::add);
         return parts;
     }
 

@@ -1,5 +1,6 @@
 package io.hadron.operations.backup.format;
 
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.proto.batch.Continuity;
 import java.util.Base64;
 
@@ -12,6 +13,7 @@ import java.util.Base64;
  * @param lostOffsets the offsets that retention removed before this point could save them
  * @param start of a dense stream: the records below it were deleted on request. It may lie inside a
  *     batch
+ * @param damaged the offsets that the cluster has, but could not read
  */
 public record SavedPartition(
         long first,
@@ -20,7 +22,8 @@ public record SavedPartition(
         String proof,
         long commonMark,
         long lostOffsets,
-        long start) {
+        long start,
+        OffsetRanges damaged) {
     public SavedPartition {
         Fields.require(
                 first >= 0
@@ -41,7 +44,7 @@ public record SavedPartition(
             String proof,
             long commonMark,
             long lostOffsets) {
-        this(first, end, settledEnd, proof, commonMark, lostOffsets, 0);
+        this(first, end, settledEnd, proof, commonMark, lostOffsets, 0, OffsetRanges.empty());
     }
 
     /** The first offset that the readers of a restored stream get. */
@@ -49,10 +52,10 @@ public record SavedPartition(
         return Math.max(first, start);
     }
 
-    /** Returns true if this point, or an earlier one of its chain, could not save some records. */
+    /** Returns true if some records were deleted before a point of the chain could save them. */
     public boolean lacksRecords() {
         Continuity copied = continuity();
-        return lostOffsets > 0 || (copied.lostOffsets() > 0 && copied.lostEnd() > first);
+        return lostOffsets > 0 || (copied.lostOffsets() > damaged.count() && copied.lostEnd() > first);
     }
 
     /** Throws {@link IllegalArgumentException} if the proof is malformed. */

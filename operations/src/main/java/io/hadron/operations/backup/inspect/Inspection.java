@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -69,7 +71,8 @@ public final class Inspection {
                             problems.isEmpty(),
                             chosen.manifests().count(),
                             chosen.bytes(),
-                            problems));
+                            problems,
+                            chosen.incomplete().count()));
         }
     }
 
@@ -138,6 +141,27 @@ public final class Inspection {
         return checks.stream().flatMap(check -> check.manifests().stream());
     }
 
+    private Stream<Manifest> incomplete() {
+        return manifests().filter(point -> !point.coverage().shortfalls().isEmpty());
+    }
+
+    /** Names each lack once, since all points of a chain may share it. */
+    private Stream<String> lacks() {
+        Map<String, List<Long>> points = new LinkedHashMap<>();
+        for (Manifest point : incomplete().toList()) {
+            for (String part : point.coverage().shortfalls()) {
+                points.computeIfAbsent(part, _ -> new ArrayList<>()).add(point.point());
+            }
+        }
+        return points.entrySet().stream()
+                .map(lack ->
+                        "warning: the backup lacks "
+                                + lack.getKey()
+                                + ". Affected points: "
+                                + NameList.of(lack.getValue().reversed())
+                                + ".");
+    }
+
     private List<VerifyResult.Damage> problems() {
         List<VerifyResult.Damage> problems = new ArrayList<>();
         for (ChainCheck check : checks) {
@@ -165,7 +189,7 @@ public final class Inspection {
     private <T> Report<T> report(T json) {
         List<String> notes =
                 Stream.concat(
-                                problems().stream().map(Inspection::line),
+                                Stream.concat(problems().stream().map(Inspection::line), lacks()),
                                 checks.stream()
                                         .flatMap(check -> check.strays().stream())
                                         .map(file -> "warning: " + file + " belongs to no point."))

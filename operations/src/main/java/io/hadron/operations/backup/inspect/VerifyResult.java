@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param points the number of checked points
  * @param bytes their size
  * @param problems the bad files
+ * @param incomplete the number of points that lack something which their run should have saved
  */
-public record VerifyResult(boolean ok, long points, long bytes, List<Damage> problems) {
+public record VerifyResult(boolean ok, long points, long bytes, List<Damage> problems, long incomplete) {
 
     /**
      * A bad file.

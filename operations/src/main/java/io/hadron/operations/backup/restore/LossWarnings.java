@@ -31,7 +31,7 @@ final class LossWarnings {
                 .toList();
     }
 
-    /** Names the files and offsets that {@code --accept-loss} passes. */
+    /** Names the offsets that the run could not read, and those that {@code --accept-loss} passes. */
     static List<String> damaged(LostRanges lost, List<SavedStream> streams) {
         List<String> warnings = new ArrayList<>();
         for (BadFile file : lost.files()) {
@@ -40,6 +40,7 @@ final class LossWarnings {
                             + ". Its records are lost, including those of transactions that were open at the point before it");
         }
         for (SavedStream stream : streams) {
+            stream.damage().ifPresent(part -> warnings.add("the point lacks " + part));
             for (int index = 0; index < stream.partitions().size(); index++) {
                 NavigableMap<Long, Long> ranges = lost.of(new PartitionKey(stream.id(), index));
                 if (!ranges.isEmpty()) {

@@ -120,9 +120,9 @@ public final class BackupRun implements AutoCloseable {
                 earlier.expireOverdue(plan.keep());
             }
             EarlierPoints.checkRoom(catalog.fileCount(), call::say);
-            Manifest point = write(locked, source, earlier, catalog.nextPoint(), status);
+            SavedPoint point = write(locked, source, earlier, catalog.nextPoint(), status);
             hasWorked = true;
-            made.accept(point);
+            made.accept(point.manifest());
             if (plan.keep() != null) {
                 status.step("Deleting old chains");
                 earlier.expire(point, plan.keep());
@@ -160,7 +160,7 @@ public final class BackupRun implements AutoCloseable {
         return open;
     }
 
-    private Manifest write(
+    private SavedPoint write(
             ObjectStore locked,
             SourceCluster source,
             EarlierPoints earlier,
@@ -202,7 +202,7 @@ public final class BackupRun implements AutoCloseable {
                 Manifest manifest =
                         writer.commit(found.time(), contents, found.attempt().coverage(contents));
                 warn(found.contents(), newest);
-                return manifest;
+                return new SavedPoint(manifest, contents);
             } catch (RuntimeException e) {
                 stopIfInterrupted(); // an interrupted thread could not remove its files
                 throw e;

@@ -13,7 +13,6 @@ import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.Coverage;
 import io.hadron.operations.backup.format.PointWriter;
 import io.hadron.proto.ErrorCode;
-import io.hadron.proto.FailureCause;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -83,7 +82,13 @@ final class CopyRound {
                 Math.clamp(ALL_WINDOWS_BYTES / Math.max(1, nodes), 1, LARGEST_WINDOW_BYTES);
     }
 
-    void add(PartitionCopy copy, PartitionEnd end, long until) {
+    void add(PartitionCopy copy, PartitionEnd end, long until) throws InterruptedException {
+        for (CopyRequest hole : copy.takeProbes(end)) {
+            if (DamageProbe.isMended(source, copy.stream(), hole, call.timeout())) {
+                restart(copy, end, "its damaged offsets are mended or given up");
+                break;
+            }
+        }
         if (end.settledEnd() < copy.settledEnd()) {
             restart(copy, end, "its log is shorter than the backup");
         }
@@ -190,6 +195,10 @@ final class CopyRound {
             if (!end.isKnownIn(part.source().term())) {
                 throw CutAttempt.spoiled(copy + " was read from a former leader");
             }
+            CopiedPart.Damage damage = part.damage();
+            if (damage != null && !copy.hasDamage()) {
+                call.say("warning: " + copy + " is damaged: " + damage.cause() + ".");
+            }
             copy.write(part, end, until, writer);
             copied.accept(part.batches().remaining());
             part.done().run();
@@ -222,8 +231,8 @@ final class CopyRound {
                 } else if (why instanceof HadronException.NotFound) {
                     deleted = true;
                     close();
-                } else if (why.why() == FailureCause.TIER_DAMAGED) {
-                    // The damage may be permanent, and must not end the backups of other teams.
+                } else if (why.code() == ErrorCode.STORAGE_DAMAGED) {
+                    // A node of 1.2 cannot pass damage, which must not end the backups of others.
                     throw Culprits.blame(
                             copy.stream(),
                             OperationFailure.failed(why.fault().message(), why.advice()));

@@ -9,6 +9,7 @@ import io.hadron.operations.backup.format.BadFile;
 import io.hadron.operations.backup.format.Catalog;
 import io.hadron.operations.backup.format.Chain;
 import io.hadron.operations.backup.format.ChainCheck;
+import io.hadron.operations.backup.format.Contents;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.format.SavedPoint;
 import java.time.Duration;
@@ -186,17 +187,18 @@ final class EarlierPoints {
         if (expired > 0
                 && !catalog.isMarkedDamaged(chains.getLast().chain())
                 && badFilesOfNewest().isEmpty()) {
-            delete(expired, chains.getLast().last());
+            delete(expired, catalog.open(chains.getLast().last()));
         }
     }
 
     /** Deletes the chains that end more than {@code keep} before the new point. */
-    void expire(Manifest added, Duration keep) {
+    void expire(SavedPoint point, Duration keep) {
+        Manifest added = point.manifest();
         List<ChainExpiry.Span> spans = new ArrayList<>(spans());
         long nowMs = added.time().toEpochMilli();
         long firstMs = added.full() ? nowMs : spans.removeLast().firstMs();
         spans.add(new ChainExpiry.Span(firstMs, nowMs));
-        delete(ChainExpiry.expired(spans, keep), added);
+        delete(ChainExpiry.expired(spans, keep), point);
     }
 
     private List<ChainExpiry.Span> spans() {
@@ -208,15 +210,40 @@ final class EarlierPoints {
                 .toList();
     }
 
-    /** Spares the last chain with a namespace that the newest point lacks. */
-    private void delete(int oldest, Manifest newest) {
+    private void spareLastCopies(List<Ends> expired, Contents newest) {
+        LastCopies copies = new LastCopies(newest);
+        for (Ends ends : chains.reversed()) {
+            if (expired.isEmpty() || copies.areFound()) {
+                return;
+            }
+            if (mayHave(copies, ends) && expired.remove(ends)) {
+                say.accept(
+                        "Kept the chain from point "
+                                + ends.chain().first()
+                                + ", which may have the last copy of damaged records.");
+            }
+        }
+    }
+
+    private boolean mayHave(LastCopies copies, Ends ends) {
+        try {
+            return copies.mayBeIn(
+                    catalog.open(ends.first()).contents(), catalog.open(ends.last()).contents());
+        } catch (BadFile _) {
+            return true; // its other points may be intact
+        }
+    }
+
+    /** Spares the last chains with the namespaces and damaged records that the newest point lacks. */
+    private void delete(int oldest, SavedPoint newest) {
         List<Ends> expired = new ArrayList<>(chains.subList(0, oldest));
-        for (String namespace : newest.coverage().lackedNamespaces()) {
+        for (String namespace : newest.manifest().coverage().lackedNamespaces()) {
             chains.reversed().stream()
                     .filter(ends -> ends.has(namespace))
                     .findFirst()
                     .ifPresent(expired::remove);
         }
+        spareLastCopies(expired, newest.contents());
         for (Ends old : expired) {
             chains.remove(old);
             catalog.delete(old.chain());

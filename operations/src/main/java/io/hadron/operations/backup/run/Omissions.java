@@ -61,6 +61,7 @@ final class Omissions {
         forbidden.values().stream()
                 .findFirst()
                 .ifPresent(why -> add("the state of the instances", forbidden.keySet(), why));
+        contents.streams().forEach(stream -> stream.damage().ifPresent(texts::add));
         addChildren(callees);
         add(
                 "a usable document",

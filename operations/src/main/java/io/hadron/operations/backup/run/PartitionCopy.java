@@ -4,12 +4,15 @@ import io.hadron.client.internal.admin.BackupSurvey.ChosenStream;
 import io.hadron.client.internal.copy.CopiedPart;
 import io.hadron.client.internal.copy.CopyRequest;
 import io.hadron.core.backup.PartitionEnd;
+import io.hadron.core.consumer.model.OffsetRanges;
 import io.hadron.operations.OperationFailure;
 import io.hadron.operations.backup.format.PointWriter;
 import io.hadron.operations.backup.format.SavedPartition;
 import io.hadron.proto.batch.Continuity;
 import io.hadron.proto.batch.CopiedBatches;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one partition in the point that is being written. */
@@ -30,6 +33,13 @@ final class PartitionCopy {
     /** The lost offsets that the proof had counted when this point began. */
     private long lostBefore;
 
+    /** The offsets that the source could not read, for this point or an earlier one. */
+    private OffsetRanges damaged = OffsetRanges.empty();
+
+    /** The part of them that the point before had. */
+    private OffsetRanges damagedBefore = OffsetRanges.empty();
+
+    private boolean probed;
     private int restarts;
 
     PartitionCopy(ChosenStream stream, int index) {
@@ -43,6 +53,8 @@ final class PartitionCopy {
             proof = saved.continuity();
             lostBefore = proof.lostOffsets();
             first = proof.end() == 0 ? 0 : saved.first();
+            damaged = saved.damaged();
+            damagedBefore = damaged;
             return true;
         } catch (IllegalArgumentException e) {
             return false;
@@ -61,13 +73,47 @@ final class PartitionCopy {
         first = 0;
         lostBefore = 0;
         provenTerm = 0;
+        damaged = OffsetRanges.empty();
+        damagedBefore = damaged;
     }
 
     CopyRequest request(long until) {
-        return new CopyRequest(stream.id(), index, proof, proof.end(), until, true, false, true);
+        damaged = damaged.below(Math.max(proof.end(), proof.lostEnd())); // the rest is read again
+        return request(proof, until);
+    }
+
+    private CopyRequest request(Continuity from, long until) {
+        return new CopyRequest(
+                stream.id(), index, from, from.end(), until, true, false, true, true);
+    }
+
+    /** Returns, only once, the reads that show whether the damage of the last point is mended. */
+    List<CopyRequest> takeProbes(PartitionEnd end) {
+        OffsetRanges holes =
+                from(end.lowMark(), damagedBefore).below(Math.min(proof.end(), end.end()));
+        List<CopyRequest> probes = new ArrayList<>();
+        for (int i = 0; i < holes.size() && !probed; i++) {
+            // The proof of a copy that has nothing yet fits any log.
+            long at = holes.from(i);
+            probes.add(request(new Continuity(at, end.end(), at, 0, null, null), holes.to(i)));
+        }
+        probed = true;
+        return probes;
+    }
+
+    private static OffsetRanges from(long offset, OffsetRanges ranges) {
+        return ranges.minus(ranges.below(offset));
+    }
+
+    boolean hasDamage() {
+        return !damaged.isEmpty();
     }
 
     void write(CopiedPart part, PartitionEnd end, long until, PointWriter writer) {
+        CopiedPart.Damage damage = part.damage();
+        if (damage != null) {
+            damaged = damaged.plus(OffsetRanges.of(part.offset(), damage.end()));
+        }
         proof =
                 CopiedBatches.save(
                                 part.batches(),
@@ -98,7 +144,9 @@ final class PartitionCopy {
         long from = cut.first(first, proof.lostEnd(), lowMark);
         long lost = Math.max(0, from - (before == null ? cut.lowMark() : before.settledEnd()));
         if (proof.lostEnd() > from) {
-            lost += proof.lostOffsets() - lostBefore; // a gap between intact records
+            // A gap between intact records.
+            long unread = damaged.minus(damagedBefore).count();
+            lost += Math.max(0, proof.lostOffsets() - lostBefore - unread);
         }
         return new SavedPartition(
                 from,
@@ -107,7 +155,8 @@ final class PartitionCopy {
                 Base64.getEncoder().encodeToString(proof.keptFrom(from).encode()),
                 proof.cleanEnd(),
                 lost,
-                cut.start());
+                cut.start(),
+                from(Math.max(from, cut.start()), damaged).below(cut.end()));
     }
 
     /** Returns true if a trim has deleted records of the cut before they were copied. */

@@ -1,5 +1,6 @@
 package io.hadron.operations.backup.run;
 
+import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.internal.ClientTools;
 import io.hadron.client.internal.admin.BackupSurvey;
@@ -18,6 +19,7 @@ import io.hadron.operations.backup.format.PartitionKey;
 import io.hadron.operations.backup.format.SavedDocument;
 import io.hadron.operations.backup.format.SavedProgress;
 import io.hadron.operations.schema.ObjectFacts;
+import io.hadron.proto.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,13 +58,13 @@ final class PointProgress {
 
     /** Returns the terms in which the leaders have answered. */
     List<ProgressReading.Answer> read() {
-        ProgressReading reading = prepared.get().complete();
+        ProgressReading reading = complete(prepared.get());
         rows = reading.rows();
         warnings = reading.warnings();
         if (standIns == null) {
             return reading.answers();
         }
-        ProgressReading more = standIns.get().complete();
+        ProgressReading more = complete(standIns.get());
         Set<String> wanted =
                 states.forbidden().keySet().stream()
                         .map(String::valueOf)
@@ -80,6 +82,20 @@ final class PointProgress {
                         .distinct()
                         .toList();
         return Stream.concat(reading.answers().stream(), more.answers().stream()).toList();
+    }
+
+    /** A damaged consumer log must not end the backups of other teams. */
+    private ProgressReading complete(ProgressReading reading) {
+        for (ProgressReading.Unread unread : reading.problems()) {
+            String namespace = namespaces.get(unread.stream());
+            HadronException cause = unread.cause();
+            if (namespace != null && cause.code() == ErrorCode.STORAGE_DAMAGED) {
+                throw Culprits.blame(
+                        namespace,
+                        OperationFailure.failed(cause.fault().message(), cause.advice()));
+            }
+        }
+        return reading.complete();
     }
 
     List<String> warnings() {

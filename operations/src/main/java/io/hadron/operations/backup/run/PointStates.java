@@ -204,7 +204,9 @@ final class PointStates implements AutoCloseable {
             HadronException failure = answer.failure();
             if (failure == null) {
                 then.accept(copy, answer);
-            } else if (mayLeaveOut && failure.code() == ErrorCode.FORBIDDEN) {
+            } else if (mayLeaveOut
+                    && (failure.code() == ErrorCode.FORBIDDEN
+                            || failure.code() == ErrorCode.STORAGE_DAMAGED)) {
                 forbidden.put(copy.pipeline, failure.fault().message());
             } else {
                 first = first == null ? failure : first;
@@ -241,7 +243,7 @@ final class PointStates implements AutoCloseable {
         return copies.stream().map(copy -> copy.session).toList();
     }
 
-    /** Returns the pipelines whose state the caller may not read, each with its refusal. */
+    /** Returns the pipelines whose state is damaged or forbidden, each with its refusal. */
     Map<ObjectRef, String> forbidden() {
         return forbidden;
     }
