@@ -56,9 +56,11 @@ record PayloadEraser(
             long bytes = known.getOrDefault(file.number(), -1L);
             try {
                 bytes = stopping.getAsBoolean() ? bytes : erase(file, bytes);
-            } catch (IOException e) {
+            } catch (IOException | RocksDBException e) {
                 Files.deleteIfExists(paths.erasureDraft());
-                failure = engine.payloads().has(file) ? e : failure;
+                if (engine.payloads().has(file)) {
+                    failure = new IOException("payload file " + file.number() + ": " + e, e);
+                }
             }
             erased.put(file.number(), bytes);
         }
