@@ -82,10 +82,10 @@ public final class PipelineTerm {
         this.writer =
                 new PipelineWriter(journal, stored, partition, services, onDefect, new Effects());
         this.machine = stored.machine();
-        this.times = new InputTimes(partition);
+        this.times = new InputTimes(partition, services.clock());
         this.added = new AddedPartition(writer, times);
         this.limits =
-                new LimitExchange(partition, writer.log, machine.limitShares(), writer::queueFlush);
+                new LimitExchange(partition, services.clock(), writer.log, machine.limitShares(), writer::queueFlush);
         this.reports = new TaskReports(writer);
         this.workers = new WorkerChannels(writer, reports);
         this.outputs = new OutputSender(writer, this::outputsPlaced);
