@@ -56,7 +56,7 @@ public final class DeletedFolders {
         this.owner = owner;
         this.metadata = host.metadata();
         this.controller = host.sender();
-        this.nowMs = host.clock()::millis;
+        this.nowMs = host.agreedTime()::millis;
         this.times = times;
     }
 

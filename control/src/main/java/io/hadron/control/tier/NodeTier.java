@@ -30,6 +30,7 @@ public final class NodeTier implements AutoCloseable {
      * @param clock never jumps
      * @param random positive numbers, practically unique across processes
      * @param diskReads threads for work that a reader waits for
+     * @param agreedTime for the times of deletions, which other nodes read
      */
     public record Host(
             Supplier<MetadataView> metadata,
@@ -37,7 +38,19 @@ public final class NodeTier implements AutoCloseable {
             BiConsumer<Long, Runnable> timer,
             InstantSource clock,
             LongSupplier random,
-            Executor diskReads) {}
+            Executor diskReads,
+            InstantSource agreedTime) {
+        /** A node whose clock is assumed to be correct. */
+        public Host(
+                Supplier<MetadataView> metadata,
+                Function<MetadataCommand, CompletionStage<SubmitResult>> sender,
+                BiConsumer<Long, Runnable> timer,
+                InstantSource clock,
+                LongSupplier random,
+                Executor diskReads) {
+            this(metadata, sender, timer, clock, random, diskReads, clock);
+        }
+    }
 
     private final CountingBucket bucket;
     private final TierSettings settings;

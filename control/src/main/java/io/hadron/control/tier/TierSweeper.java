@@ -49,7 +49,7 @@ public final class TierSweeper {
         this.identity = identity;
         this.owner = owner;
         this.timer = host.timer();
-        this.clock = host.clock();
+        this.clock = host.agreedTime();
         this.intervalMs = times.sweepMs();
         this.deleteAfterMs = times.deleteAfterMs();
     }

@@ -4,6 +4,7 @@ import io.hadron.control.tier.NodeTier;
 import io.hadron.control.tier.TierBucket;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.tier.TierSettings;
+import io.hadron.server.cluster.NodeClock;
 import io.hadron.server.config.ServerConfig;
 import io.hadron.server.config.StoreConfig;
 import java.security.SecureRandom;
@@ -34,15 +35,17 @@ final class TierStart {
         // An interrupt would close the journal's files.
         parts.undoWith(uploads::shutdown);
         SecureRandom random = new SecureRandom();
+        NodeClock clock = groups.clock();
         var host =
                 new NodeTier.Host(
                         controller::metadata,
                         controller::submit,
                         (delayMs, action) ->
                                 storage.timer().schedule(action, delayMs, TimeUnit.MILLISECONDS),
-                        groups.clock(),
+                        clock,
                         () -> random.nextLong(1, Long.MAX_VALUE),
-                        storage.diskReads());
+                        storage.diskReads(),
+                        () -> clock.instant().plusMillis(clock.termAheadMs().orElse(0)));
         NodeTier tier =
                 parts.add(new NodeTier(bucket, settings(config), storage.buffers(), uploads, host));
         tier.owner().livesIn(new TierHome(config.node().data()));
@@ -51,7 +54,7 @@ final class TierStart {
         Runnable janitor =
                 () -> {
                     // Before that, the metadata do not say yet that this start holds up deletions.
-                    if (groups.director().isRegistered()) {
+                    if (groups.director().isRegistered() && clock.agreedMs().isPresent()) {
                         tier.tick(self, controller.isLeader(), scrubMs);
                     }
                 };
