@@ -31,7 +31,7 @@ const BY_CAUSE = new Map(Object.entries({
   NO_TOKEN: SIGN_IN,
   NOT_SIGNED_IN: SIGN_IN,
   STREAM_DIFFERS: 'the Documents page, edit the document, then apply it',
-  MIRROR_LOSSES: 'narrow the patterns, or see all losses by ticking “Allow data loss”',
+  MIRROR_LOSSES: 'narrow the patterns, mirror only the records, or see all losses by ticking “Allow data loss”',
 }));
 
 /**

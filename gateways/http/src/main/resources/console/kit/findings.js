@@ -46,6 +46,7 @@ const LISTS = new Map([
   ['stopped-mirror', '/links'],
   ['broken-link', '/links'],
   ['lagging-mirror', '/links'],
+  ['incomplete-mirror', '/links'],
   ['lost-offsets', '/links'],
   ['stray-records', '/links'],
 ]);

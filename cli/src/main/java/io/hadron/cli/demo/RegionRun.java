@@ -67,9 +67,9 @@ final class RegionRun {
                 "{kind: Link, metadata: {name: %s}, spec: {url: \"%s\"}}"
                         .formatted(LINK, eu.node().url());
         var _ = us.admin().apply(ChangeSet.of("eu.yaml", link));
-        session.say("us$ hadron link mirror eu '*' --groups --pipelines");
+        session.say("us$ hadron link mirror eu '*'");
         var order =
-                new Mirroring.Order(LINK, List.of("*"), "default", true, true, false, false, false);
+                new Mirroring.Order(LINK, List.of("*"), "default", false, false, false);
         var _ = session.finish(Mirroring.apply(us, order, false, _ -> {}));
     }
 

@@ -5,6 +5,7 @@ import io.hadron.cli.schema.ChangePrinter;
 import io.hadron.cli.session.CliCommand;
 import io.hadron.cli.session.Confirmation;
 import io.hadron.cli.session.Session;
+import io.hadron.operations.OperationFailure;
 import io.hadron.operations.Report;
 import io.hadron.operations.link.MirrorResult;
 import io.hadron.operations.link.Mirroring;
@@ -17,8 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "mirror",
         description = {
-            "Create mirrors of a source's streams or Kafka's topics, with their settings.",
-            "Repeat the command to add the source's new objects."
+            "Create mirrors of a source's streams or Kafka's topics, with their groups, pipelines, schedules and connectors.",
+            "The link adds later ones by itself. Repeat the command for new streams and changed documents."
         })
 final class LinkMirrorCommand extends CliCommand {
     @Parameters(index = "0", paramLabel = "LINK", description = "Name of the link.")
@@ -33,19 +34,15 @@ final class LinkMirrorCommand extends CliCommand {
     private List<String> patterns = new ArrayList<>();
 
     @Option(
-            names = "--groups",
-            description = "Also follow their groups, Kafka's too, and mirror their dead letters.")
-    private boolean groups;
+            names = "--records-only",
+            description = "Leave out the groups, pipelines, schedules and connectors.")
+    private boolean recordsOnly;
 
     @Option(
-            names = "--pipelines",
-            description = "Also follow their pipelines and schedules, and mirror the outputs.")
-    private boolean pipelines;
-
-    @Option(
-            names = "--connectors",
-            description = "Also follow their connectors, with their progress.")
-    private boolean connectors;
+            names = {"--groups", "--pipelines", "--connectors"},
+            hidden = true,
+            description = "The default.")
+    private boolean[] followers = {};
 
     @Option(
             names = "--dry-run",
@@ -66,14 +63,17 @@ final class LinkMirrorCommand extends CliCommand {
 
     @Override
     protected int run(Session session) {
+        if (recordsOnly && followers.length > 0) {
+            throw OperationFailure.usage(
+                    "--records-only excludes --groups, --pipelines and --connectors",
+                    "leave them out");
+        }
         var order =
                 new Mirroring.Order(
                         link,
                         patterns,
                         session.target().namespace(),
-                        groups,
-                        pipelines,
-                        connectors,
+                        recordsOnly,
                         allowDataLoss,
                         takeOver);
         if (dryRun && session.output().format() == Format.YAML) {

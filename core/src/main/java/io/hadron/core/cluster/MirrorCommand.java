@@ -104,6 +104,9 @@ public sealed interface MirrorCommand extends MetadataCommand {
     /** Stores a time at which a partition held all records of its source. */
     record Held(ObjectId stream, long epoch, int partition, long atMs) implements Note {}
 
+    /** Stores {@link MirrorState#leftBehind}. It is sent only from feature level 20 on. */
+    record LeftBehind(ObjectId stream, long epoch, String text) implements Note {}
+
     /** Gives a schedule on a mirror the state of its original. A restore sends this note too. */
     record ScheduleCopied(
             ObjectId stream,

@@ -196,7 +196,13 @@ public final class StreamFields {
                             "The topic at the source, in place of stream, if the link leads to Kafka.");
     public static final Field<Boolean> MIRROR_KAFKA_GROUPS =
             MIRROR.flag("kafkaGroups", ofLinked(Linked::kafkaGroups))
-                    .doc("Also copies the offsets of Kafka's groups.");
+                    .doc(
+                            "Copies the offsets of Kafka's groups in spite of recordsOnly. A written false implies recordsOnly.");
+
+    public static final Field<Boolean> MIRROR_RECORDS_ONLY =
+            MIRROR.flag("recordsOnly", ofLinked(Linked::recordsOnly))
+                    .since(FeatureLevel.SAFE_DEFAULTS, "mirror.recordsOnly")
+                    .doc("The link adds none of the source's groups, pipelines and connectors.");
     public static final Field<String> MIRROR_RESTORE =
             MIRROR.optional(
                             "restore",
@@ -330,6 +336,8 @@ public final class StreamFields {
                         .flatMap(text -> fields.valid(MIRROR_STREAM, () -> source(text, own)))
                         .orElse(own);
         boolean kafkaGroups = fields.get(MIRROR_KAFKA_GROUPS);
+        boolean recordsOnly =
+                fields.get(MIRROR_RECORDS_ONLY) || (fields.has(MIRROR_KAFKA_GROUPS) && !kafkaGroups);
         String topic = fields.find(MIRROR_TOPIC).orElse(null);
         if (topic != null && fields.has(MIRROR_STREAM)) {
             fields.problem(
@@ -337,7 +345,7 @@ public final class StreamFields {
                     "a mirror has either a topic or a stream",
                     "keep topic for a link from Kafka, and stream for a link from Hadron");
         }
-        return link.map(name -> new Linked(name, stream, kafkaGroups, topic)).orElse(null);
+        return link.map(name -> new Linked(name, stream, kafkaGroups, topic, recordsOnly)).orElse(null);
     }
 
     private static String topic(String text) {

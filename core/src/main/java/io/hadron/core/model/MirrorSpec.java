@@ -13,11 +13,17 @@ public sealed interface MirrorSpec {
     /**
      * A stream of a link's source. The partitions and the record size follow that stream.
      *
-     * @param kafkaGroups whether the offsets of the source's Kafka groups are copied too
+     * @param kafkaGroups whether the offsets of the source's Kafka groups are copied in any case
      * @param topic the source's topic if the link leads to Kafka; {@code stream} is then the
      *     mirror's own name
+     * @param recordsOnly whether the link leaves out the consumers that no document names
      */
-    record Linked(String link, QualifiedName stream, boolean kafkaGroups, @Nullable String topic)
+    record Linked(
+            String link,
+            QualifiedName stream,
+            boolean kafkaGroups,
+            @Nullable String topic,
+            boolean recordsOnly)
             implements MirrorSpec {
         public Linked {
             link = ObjectName.plain(link).value();
@@ -28,7 +34,11 @@ public sealed interface MirrorSpec {
         }
 
         public Linked(String link, QualifiedName stream, boolean kafkaGroups) {
-            this(link, stream, kafkaGroups, null);
+            this(link, stream, kafkaGroups, null, false);
+        }
+
+        public Linked withRecordsOnly(boolean only) {
+            return new Linked(link, stream, kafkaGroups, topic, only);
         }
 
         public boolean fromKafka() {
@@ -49,7 +59,8 @@ public sealed interface MirrorSpec {
         @Override
         public String toString() {
             return "Linked[link=%s, stream=%s, kafkaGroups=%s%s]"
-                    .formatted(link, stream, kafkaGroups, topic == null ? "" : ", topic=" + topic);
+                    .formatted(link, stream, kafkaGroups, (topic == null ? "" : ", topic=" + topic)
+                                    + (recordsOnly ? ", recordsOnly" : ""));
         }
     }
 

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *     partition; -1 = unknown
  * @param lossAtMs the time of the restore or the forced promotion; 0 = there was none at feature
  *     level 20 or later
+ * @param leftBehind names the source's consumers that nothing followed at the last look; empty =
+ *     none
  */
 public record MirrorState(
         long epoch,
@@ -32,7 +34,8 @@ public record MirrorState(
         @Nullable MirrorSpec promotedFrom,
         List<ObjectId> promotedGroups,
         List<Long> promotedEnds,
-        long lossAtMs) {
+        long lossAtMs,
+        String leftBehind) {
     private static final long HAD_OTHER_SOURCE = 1L << 32;
 
     /** The state of a new mirror, and of a stream that never was a mirror. */
@@ -47,7 +50,12 @@ public record MirrorState(
     /** The state before a promotion. */
     public MirrorState(
             long epoch, @Nullable Pin pin, String obstacle, SortedMap<Integer, Part> parts) {
-        this(epoch, pin, obstacle, parts, null, List.of(), List.of(), 0);
+        this(epoch, pin, obstacle, parts, null, List.of(), List.of(), 0, "");
+    }
+
+    public MirrorState withLeftBehind(String text) {
+        return new MirrorState(
+                epoch, pin, obstacle, parts, promotedFrom, promotedGroups, promotedEnds, lossAtMs, text);
     }
 
     /** The identity of the source's stream. */
@@ -106,7 +114,7 @@ public record MirrorState(
             MirrorSpec from, List<ObjectId> groups, List<Long> ends, long lossAtMs) {
         boolean kept = from instanceof MirrorSpec.Linked source ? source.fromKafka() : lossAtMs > 0;
         return new MirrorState(
-                0, null, "", new TreeMap<>(), from, groups, kept ? ends : List.of(), lossAtMs);
+                0, null, "", new TreeMap<>(), from, groups, kept ? ends : List.of(), lossAtMs, "");
     }
 
     /** Tells whether retention spares restored records. */
@@ -125,7 +133,7 @@ public record MirrorState(
     public MirrorState withoutSparing() {
         return sparesRestored()
                 ? new MirrorState(
-                        epoch, pin, obstacle, parts, promotedFrom, promotedGroups, List.of(), lossAtMs)
+                        epoch, pin, obstacle, parts, promotedFrom, promotedGroups, List.of(), lossAtMs, "")
                 : this;
     }
 

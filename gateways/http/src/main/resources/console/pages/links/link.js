@@ -148,7 +148,7 @@ function Copies({ link, rows, ...rest }) {
     .sort((first, second) => worstFirst(first.state, second.state));
   const none = html`
     <${Empty} icon="layers" text="No mirrors. Press Mirror streams, or run the command."
-      command=${commandLine(['link', 'mirror', link, '*/*', '--groups'])} />`;
+      command=${commandLine(['link', 'mirror', link, '*/*'])} />`;
   return html`
     <${Toolbar}><${Search} value=${search} onChange=${setSearch} placeholder="Search mirrors" /><//>
     <${Table} rows=${found} rowKey=${(/** @type {MirrorPartition} */ row) => `${row.stream}/${row.partition}`}

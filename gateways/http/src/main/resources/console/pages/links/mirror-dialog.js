@@ -21,20 +21,18 @@ const TYPING_MS = 400;
 export function MirrorDialog({ link, kafka, onClose }) {
   const namespace = useNamespace();
   const [text, setText] = useState(kafka ? '*' : `${namespace || '*'}/*`);
-  const [groups, setGroups] = useState(true);
-  const [pipelines, setPipelines] = useState(false);
-  const [connectors, setConnectors] = useState(false);
+  const [recordsOnly, setRecordsOnly] = useState(false);
   const [replace, setReplace] = useState(false);
   const pattern = text.split(/[\s,]+/).filter(Boolean);
   const route = path`/links/${link}/mirror`;
-  const query = { pattern, groups, pipelines, connectors, allowDataLoss: replace };
+  const query = { pattern, recordsOnly, allowDataLoss: replace };
 
   /** @param {AbortSignal} signal @returns {Promise<MirrorResult>} */
   const dryRun = (signal) => send('POST', route, { query: { ...query, dryRun: true }, signal });
   const preview = useLoad(async (signal) => {
     await new Promise((resolve) => { setTimeout(resolve, TYPING_MS); });
     return pattern.length > 0 ? dryRun(signal) : undefined;
-  }, [text, groups, pipelines, connectors, replace], { everyMs: 0 });
+  }, [text, recordsOnly, replace], { everyMs: 0 });
   const plan = preview.data;
 
   /** @param {unknown} _progress @param {AbortSignal} signal */
@@ -50,24 +48,17 @@ export function MirrorDialog({ link, kafka, onClose }) {
       invalid=${plan ? whyNotApply(plan) : waiting}
       typeName=${realChanges(plan).some((change) => change.losesData) ? link : undefined}
       request=${{ method: 'POST', path: route, query }}
-      command=${['link', 'mirror', link, groups && '--groups', pipelines && '--pipelines',
-        connectors && '--connectors', replace && '--allow-data-loss', '--', ...pattern]}
+      command=${['link', 'mirror', link, recordsOnly && '--records-only', replace && '--allow-data-loss',
+        '--', ...pattern]}
       done=${(/** @type {MirrorResult} */ result) => `Mirrored: ${summaryOf(result)}`}>
       <${Field} label="${kafka ? 'Topics' : 'Streams'} of the source"
         hint="Such as ${examples}, separated by spaces. Later ones are not added on their own.">
         <input autofocus class="mono" autocomplete="off" spellcheck=${false} value=${text}
           onInput=${onValue(setText)} />
       <//>
-      <${Check} checked=${groups} onChange=${setGroups}>
-        Also follow their groups, and mirror ${kafka ? 'the state of Streams jobs' : 'their dead letters'}
+      <${Check} checked=${recordsOnly} onChange=${setRecordsOnly}>
+        Records only: leave out ${kafka ? 'groups and the state of Streams jobs' : 'groups, pipelines and connectors'}
       <//>
-      ${!kafka && html`
-        <${Check} checked=${pipelines} onChange=${setPipelines}>
-          Also follow their pipelines and schedules, and mirror the outputs
-        <//>
-        <${Check} checked=${connectors} onChange=${setConnectors}>
-          Also follow their connectors, with their progress
-        <//>`}
       <${Check} checked=${replace} onChange=${setReplace}>
         Allow data loss: replace local streams and groups of these names
       <//>

@@ -1,6 +1,7 @@
 package io.hadron.links;
 
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.planner.MirrorRules;
 import io.hadron.core.model.KafkaNames;
 import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.NamespaceName;
@@ -22,13 +23,15 @@ import org.jspecify.annotations.Nullable;
  * @param kafkaNames those names on all mirrors of the link in the namespace, since a Kafka group
  *     may read several streams
  * @param schedules the names of the mirror's following schedules
+ * @param allOfKafka whether the mirror also follows the Kafka groups that have no document
  */
 record Followers(
         QualifiedName mirror,
         MirrorSpec.Linked spec,
         Set<String> groups,
         Set<String> kafkaNames,
-        Set<String> schedules) {
+        Set<String> schedules,
+        boolean allOfKafka) {
     private record Scope(String link, NamespaceName namespace) {}
 
     /** Returns the followers by mirror, and leaves out the mirrors without any. */
@@ -63,12 +66,14 @@ record Followers(
                                 spec,
                                 groups,
                                 kafkaNames,
-                                schedules.getOrDefault(stream.id(), Set.of())));
+                                schedules.getOrDefault(stream.id(), Set.of()),
+                                spec.kafkaGroups()
+                                        || MirrorRules.followsAll(view.featureLevel(), stream)));
             }
         }
         all.values()
                 .removeIf(each ->
-                        !each.spec.kafkaGroups()
+                        !each.allOfKafka
                                 && each.kafkaNames.isEmpty()
                                 && each.schedules.isEmpty());
         return all;

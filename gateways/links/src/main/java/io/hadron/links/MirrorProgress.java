@@ -103,7 +103,7 @@ final class MirrorProgress {
                 if (entry.getHead() >= 0) {
                     missing.remove(document);
                 }
-                if (document != null || followers.spec().kafkaGroups()) {
+                if (document != null || followers.allOfKafka()) {
                     offsets.computeIfAbsent(
                                     followers.localId(entry.getName()), _ -> new HashMap<>())
                             .merge(

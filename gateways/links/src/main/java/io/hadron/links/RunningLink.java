@@ -29,6 +29,7 @@ final class RunningLink {
     final Source source;
     final ProgressRounds progress;
     final FollowingPipelines pipelines;
+    private final FollowerRounds followers;
     private final LinkHost host;
     private final LinkThread thread;
     private final MirrorNotes notes;
@@ -50,6 +51,7 @@ final class RunningLink {
         this.source = Source.of(host, link);
         this.queue = new ImportQueue(thread, link.spec().rate());
         this.progress = new ProgressRounds(host, thread, ends);
+        this.followers = new FollowerRounds(host);
         this.pipelines = new FollowingPipelines(new StateLine(host, thread, queue, ends));
     }
 
@@ -71,7 +73,13 @@ final class RunningLink {
         }
         if (lastLook != null) {
             progress.tick(lastLook, copies);
+            followers.tick(lastLook, copies);
         }
+    }
+
+    /** See {@link FollowerRounds#next}. */
+    CompletableFuture<Boolean> addFollowers(SourceLook look) {
+        return followers.next(look, copies);
     }
 
     private boolean anyIsDue() {

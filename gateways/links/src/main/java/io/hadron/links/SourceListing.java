@@ -7,6 +7,7 @@ import io.hadron.client.admin.CallerDescription;
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.StreamMetadata;
 import io.hadron.client.internal.ClientTools;
+import io.hadron.client.internal.admin.LinkCalls;
 import io.hadron.client.internal.progress.ProgressReading;
 import io.hadron.client.internal.progress.ProgressRow;
 import io.hadron.proto.ErrorCode;
@@ -27,6 +28,20 @@ final class SourceListing {
     private static final Set<String> WITH_LEVEL = Set.of("Group", "Pipeline");
 
     private SourceListing() {}
+
+    /** Lists the objects from which a running link derives its followers. */
+    static LinkCalls.Survey survey(HadronClient client) {
+        return new LinkCalls.Survey(
+                client.admin().get("Stream,Group,Pipeline,Schedule,Connector", "", ""),
+                true,
+                List.of(),
+                roles(client));
+    }
+
+    private static List<String> roles(HadronClient client) {
+        CallerDescription token = client.admin().access().whoAmI();
+        return token.rolesApply() ? token.documents() : List.of();
+    }
 
     static LinkSourceResponse objects(HadronSource source, LinkSourceRequest request) {
         HadronClient client = source.client();
@@ -56,12 +71,8 @@ final class SourceListing {
                     ClientTools.of(client.admin())
                             .progress()
                             .readForLink(request.getReadersOfList(), List.of()));
-            CallerDescription token = client.admin().access().whoAmI();
-            if (token.rolesApply()) {
-                all.addAllRoles(token.documents());
-            }
         }
-        return all.setAllKinds(request.getAllKinds()).build();
+        return all.addAllRoles(roles(client)).setAllKinds(request.getAllKinds()).build();
     }
 
     private static void addReaders(LinkSourceResponse.Builder all, ProgressReading reading) {

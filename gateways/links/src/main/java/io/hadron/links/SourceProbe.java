@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -29,6 +30,7 @@ final class SourceProbe {
     /** Batches that are on their way need not fail a promotion. */
     private static final long CATCH_UP_MS = 1_000;
 
+    private static final long FOLLOWERS_MS = 3_000;
     private static final long POLL_MS = 10;
 
     /** The finding for one partition. The end is -1 unless the verdict admits the partition. */
@@ -85,6 +87,9 @@ final class SourceProbe {
                         : List.of();
         if (withProgress && look != null) {
             pipelines.forEach(each -> each.forEach(PipelineCopy::hurry));
+            CompletableFuture<Boolean> adding =
+                    thread.ask(() -> link.addFollowers(look))
+                            .completeOnTimeout(false, FOLLOWERS_MS, TimeUnit.MILLISECONDS);
             Map<Long, String> problems =
                     thread.ask(() -> link.progress.next(look, copies))
                             .completeOnTimeout(null, PROGRESS_MS, TimeUnit.MILLISECONDS)
@@ -97,6 +102,10 @@ final class SourceProbe {
                                                     copies.get(i), attempts.get(i), problems))
                                     .toList());
             indexes().forEach(i -> StatusRows.troubled(rows.get(i), texts.get(i)));
+            if (adding.join()) {
+                rows.forEach(
+                        row -> StatusRows.troubled(row, "the link adds new objects of the source"));
+            }
             Set<ObjectId> warned = new HashSet<>();
             for (int i = 0; i < rows.size(); i++) {
                 if (warned.add(mirrors.get(i).id())) {

@@ -75,7 +75,7 @@ class FollowingPipelinesTest {
         return Mirroring.apply(
                 site,
                 new Mirroring.Order(
-                        shop, List.of("orders"), shop, false, pipelines, false, replace, false),
+                        shop, List.of("orders"), shop, !pipelines, replace, false),
                 false,
                 _ -> {});
     }
@@ -265,10 +265,11 @@ class FollowingPipelinesTest {
     @Test
     void aPromotionNamesWhatStaysBehindOrDiffers() {
         open("names");
-        assertThat(mirror(west, false, false).notes().toString())
-                .contains("Pipeline/names/fulfil stays behind");
+        mirror(west, false, false);
         west.awaitLink(shop);
-        assertThat(promote(west, false, true).json().warnings().toString())
+        Report<PromotionResult> refused = promote(west, false, false);
+        assertThat(refused.shortfall()).isEqualTo(FailureKind.CONFLICT);
+        assertThat(refused.json().warnings().toString())
                 .contains("Pipeline/names/fulfil stays behind", "Schedule/names/leap stays behind");
 
         follow(west, false);

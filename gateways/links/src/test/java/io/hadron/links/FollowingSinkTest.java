@@ -54,7 +54,7 @@ class FollowingSinkTest {
             Mirroring.apply(
                     target,
                     new Mirroring.Order(
-                            "eu", List.of("orders"), "default", false, false, true, false, false),
+                            "eu", List.of("orders"), "default", false, false, false),
                     false,
                     _ -> {});
 

@@ -29,7 +29,7 @@ class KafkaElectionsTest {
             for (String topic : topics) {
                 kafka.create(new NewTopic(topic, Map.of(0, List.of(1, 2))));
                 kafka.send(topic, 0, "none", "shared");
-                site.apply("Stream", topic, "mirror: {link: old}");
+                site.apply("Stream", topic, "mirror: {link: old, recordsOnly: true}");
             }
             site.awaitLink("old");
 

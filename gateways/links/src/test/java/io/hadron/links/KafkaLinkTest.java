@@ -190,7 +190,7 @@ class KafkaLinkTest {
         kafka.create("codecs", 1, "message.timestamp.type=LogAppendTime");
         mirror("codecs");
         assertCopied("codecs", 0, 0);
-        site.apply("Stream", "twin", "mirror: {link: codecs, topic: codecs}");
+        site.apply("Stream", "twin", "mirror: {link: codecs, topic: codecs, recordsOnly: true}");
         for (String codec : List.of("none", "gzip", "snappy", "lz4", "zstd")) {
             kafka.send("codecs", 0, codec, "a", codec);
         }
@@ -231,7 +231,7 @@ class KafkaLinkTest {
         batches.forEach(batch -> kafka.sendRaw("odd", batch));
         // This mirror's own rules would reject each of these records.
         connect("odd");
-        site.apply("Stream", "odd", "mirror: {link: odd}, retention: {compact: true}");
+        site.apply("Stream", "odd", "mirror: {link: odd, recordsOnly: true}, retention: {compact: true}");
         site.awaitRows("odd", row -> row.end() == batches.size());
         assertThat(hadron.read("odd", 0).equals(kafka.read("odd", 0))).isTrue();
         assertThat(site.read("odd", batches.size())).hasSameSizeAs(batches);
@@ -447,7 +447,7 @@ class KafkaLinkTest {
         secure("mutual", "kafka+tls://" + TLS, "certified", "");
         List<String> links = List.of("plain", "scram512", "scram256", "mutual");
         links.forEach(
-                link -> site.apply("Stream", link, "mirror: {link: " + link + ", topic: open}"));
+                link -> site.apply("Stream", link, "mirror: {link: " + link + ", topic: open, recordsOnly: true}"));
         for (String link : links) {
             site.awaitRows(link, row -> row.end() == 1);
             assertThat(ClientTools.of(site.admin()).links().kafkaNames(link)).contains("open");
@@ -461,7 +461,7 @@ class KafkaLinkTest {
         kafka.create("secret", 1);
         credentials("mended", "old");
         secure("mended", "kafka://" + SASL, "mended", "SCRAM-SHA-256");
-        site.apply("Stream", "secret", "mirror: {link: mended}");
+        site.apply("Stream", "secret", "mirror: {link: mended, recordsOnly: true}");
         site.awaitState("secret", "refused", "username and password");
         credentials("mended", PASSWORD);
         site.awaitState("secret", "refused", "the right Read");
@@ -485,7 +485,7 @@ class KafkaLinkTest {
     private static void assertCause(
             String url, String credentials, String mechanism, String cause) {
         secure("faulty", url, credentials, mechanism);
-        site.apply("Stream", "faulty", "mirror: {link: faulty, topic: open}");
+        site.apply("Stream", "faulty", "mirror: {link: faulty, topic: open, recordsOnly: true}");
         assertThat(site.awaitRows("faulty", row -> row.problem().contains(cause)).problem())
                 .doesNotContain("guess", PASSWORD);
         site.delete("faulty");

@@ -48,7 +48,8 @@ class MirrorProgressTest {
                                 "eu", QualifiedName.parse("shop/orders"), kafkaGroups),
                         Set.of("billing"),
                         Set.of("billing"),
-                        Set.of()),
+                        Set.of(),
+                        kafkaGroups),
                 true);
     }
 

@@ -11,6 +11,8 @@ import io.hadron.operations.backup.restore.Restore;
 import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.operations.backup.run.BackupPlan;
 import io.hadron.operations.backup.run.BackupRun;
+import io.hadron.operations.link.LinkStatus;
+import io.hadron.operations.link.MirrorPartition;
 import io.hadron.operations.link.Promotion;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +60,10 @@ final class ProgressSteps {
     }
 
     static void promote(Site site, String link) {
-        Promotion.run(site, new Promotion.Order(link, List.of(), false, false), _ -> {});
+        // The other streams of a shared source stay where they are.
+        List<String> mirrors =
+                LinkStatus.of(site, link).stream().map(MirrorPartition::stream).distinct().toList();
+        Promotion.run(site, new Promotion.Order(link, mirrors, false, false), _ -> {});
     }
 
     /** Takes a stream through a backup, and returns the warnings of the restore. */

@@ -65,10 +65,10 @@ final class Site extends InProcessCluster implements Call {
         apply("Link", name, "url: '" + url + "'");
     }
 
-    /** Makes a link and a mirror, both with the name of the source's stream. */
+    /** Makes a link and a mirror without followers, both with the name of the source's stream. */
     void mirror(Site source, String stream) {
         link(stream, source.url());
-        apply("Stream", stream, "mirror: {link: " + stream + "}");
+        apply("Stream", stream, "mirror: {link: " + stream + ", recordsOnly: true}");
     }
 
     void delete(String stream) {

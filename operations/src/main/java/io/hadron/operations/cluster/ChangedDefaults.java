@@ -6,6 +6,7 @@ import io.hadron.core.cluster.planner.KeyOrderDefault;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.OnUnknown;
@@ -76,6 +77,9 @@ final class ChangedDefaults {
         STRUCTURED_EVENTS(
                 "a structured CloudEvent that also has the header ce_type arrives as its data, without the envelope",
                 "let handlers that parse such an envelope accept the data too, before the upgrade"),
+        FOLLOWERS(
+                "the link adds the groups, pipelines and connectors of the mirror's source, and mirrors their outputs",
+                "repeat link mirror with --records-only, after the upgrade, and delete the added objects"),
         GROWING_REPLICAS(
                 "the stream gains replicas up to cluster.defaultReplicas, or three, as soon as there are enough nodes",
                 "write its replicas again, after the upgrade"),
@@ -149,6 +153,10 @@ final class ChangedDefaults {
         }
         for (DesiredObject document : parsed) {
             specs.put(document.ref(), document.spec());
+            if (document.spec() instanceof StreamSpec stream
+                    && stream.mirror() instanceof MirrorSpec.Linked) {
+                add(Rule.FOLLOWERS, name);
+            }
             if (document.spec() instanceof PipelineSpec caller) {
                 caller.callees().forEach(callee -> called.add(document.name().sibling(callee)));
             }

@@ -77,6 +77,7 @@ public record Finding(
         STOPPED_MIRROR,
         BROKEN_LINK,
         LAGGING_MIRROR,
+        INCOMPLETE_MIRROR,
         LOST_OFFSETS,
         STRAY_RECORDS,
         AWAITS_RESUME,

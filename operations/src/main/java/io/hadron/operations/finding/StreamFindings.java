@@ -29,6 +29,10 @@ final class StreamFindings {
             }
             DocumentView document = DocumentViews.of(stream);
             hazards(stream, document).forEach(found::add);
+            ObjectFacts facts = ObjectFacts.of(stream);
+            if (facts.followsAll() && !facts.leftBehind().isEmpty()) {
+                found.add(ofMirror(stream, document, facts.leftBehind()));
+            }
             IgnoredConfigs.of(document.labels())
                     .forEach((config, value) ->
                             ignored.computeIfAbsent(namespace, _ -> new TreeMap<>())
@@ -44,6 +48,16 @@ final class StreamFindings {
         ignored.forEach(
                 (namespace, examples) -> found.add(ofIgnored(namespace, examples.values())));
         return found;
+    }
+
+    private static Finding ofMirror(ObjectInfo stream, DocumentView document, String leftBehind) {
+        return Finding.Kind.INCOMPLETE_MIRROR
+                .at(
+                        stream.ref().toString(),
+                        "A promotion of " + stream.ref() + " would leave behind " + leftBehind + ".")
+                .advise(
+                        "Mend the named cause, and the link adds the object. If the mirror is only for reading, set mirror.recordsOnly.",
+                        "hadron link status " + document.spec().text(StreamFields.MIRROR_LINK));
     }
 
     /** Many topics often have the same configs, so a namespace gets one finding. */

@@ -7,6 +7,7 @@ import io.hadron.ddl.DocumentView;
 import io.hadron.ddl.ExportedDefaults;
 import io.hadron.ddl.SpecView;
 import io.hadron.operations.DocumentViews;
+import io.hadron.operations.schema.ObjectFacts;
 import io.hadron.operations.work.WorkerFacts;
 import java.util.List;
 import java.util.function.Function;
@@ -82,7 +83,8 @@ record ComparedObject(ObjectInfo info, DocumentView document) {
     }
 
     boolean followsKafkaGroups() {
-        return spec().is(StreamFields.MIRROR_KAFKA_GROUPS, true);
+        return spec().is(StreamFields.MIRROR_KAFKA_GROUPS, true)
+                || ObjectFacts.of(info).followsAll();
     }
 
     String qualified(String name) {

@@ -61,7 +61,7 @@ final class KafkaDocuments {
         if (!clients.groupsProblem().isEmpty()) {
             omit("unchecked", "groups", clients.groupsProblem(), "");
         }
-        if (order.groups()) {
+        if (!order.recordsOnly()) {
             StateTopics state = new StateTopics(source.names, clients.groups());
             clients.groups().forEach(group -> addState(group.id(), state.of(group), chosen));
             for (KafkaFacts.Group group : clients.groups()) {
@@ -168,10 +168,7 @@ final class KafkaDocuments {
                 ref,
                 DocumentViews.header(ref)
                         .withLabels(given.labels())
-                        .withSpec(
-                                order.groups()
-                                        ? spec.with(StreamFields.MIRROR_KAFKA_GROUPS, true)
-                                        : spec));
+                        .withSpec(MirrorDocuments.withScope(spec, order, true)));
         partitionsIn.merge(ref.namespace(), topic.partitions(), Integer::sum);
     }
 
@@ -205,7 +202,7 @@ final class KafkaDocuments {
             if (!mirror.has(StreamFields.MIRROR)) {
                 omit("group", group.id(), "also reads topics that get no mirror", topic);
             } else if (!mirror.is(StreamFields.MIRROR_KAFKA_GROUPS, true)) {
-                omit("group", group.id(), "its offsets are copied only with --groups", topic);
+                omit("group", group.id(), "its offsets are not copied with --records-only", topic);
             } else {
                 addNamespace(group.id(), "a group");
             }

@@ -24,6 +24,7 @@ final class KafkaRisks {
 
     private enum Cause {
         UNKNOWN_GROUPS,
+        UNCOPIED_GROUP,
         TRANSACTION,
         RUNNING_GROUP,
         STATE
@@ -115,8 +116,8 @@ final class KafkaRisks {
             return;
         }
         warnings.add("the source's groups are unknown: " + problem);
-        chosen.streams.values().stream()
-                .filter(ComparedObject::followsKafkaGroups)
+        chosen.streams
+                .values()
                 .forEach(mirror ->
                         refuse(
                                 mirror,
@@ -160,8 +161,7 @@ final class KafkaRisks {
                             "add these topics with: hadron link mirror "
                                     + chosen.link()
                                     + " "
-                                    + reading.topic()
-                                    + " --groups");
+                                    + reading.topic());
                 }
             }
         }
@@ -204,7 +204,14 @@ final class KafkaRisks {
                                 + subject
                                 + " on "
                                 + reading.topic()
-                                + " are not copied: link mirror --groups follows them");
+                                + " are not copied");
+                refuse(
+                        mirror,
+                        Cause.UNCOPIED_GROUP,
+                        "copy the offsets with: hadron link mirror "
+                                + chosen.link()
+                                + " "
+                                + reading.topic());
             }
             return;
         }

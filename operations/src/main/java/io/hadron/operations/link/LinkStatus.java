@@ -92,7 +92,7 @@ public final class LinkStatus {
             return new KafkaTopics(links, row.link()).differences(all(call, row.link()));
         }
         LinkCalls.Survey source = links.source(row.link(), List.of());
-        return SourceDifferences.of(all(call, row.link()), source);
+        return SourceDifferences.of(all(call, row.link()), source).warnings();
     }
 
     private static ChosenMirrors all(Call call, String link) {

@@ -2,9 +2,11 @@ package io.hadron.operations.link;
 
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.admin.LinkCalls;
 import io.hadron.core.fields.GroupFields;
 import io.hadron.core.fields.PipelineFields;
 import io.hadron.core.fields.StreamFields;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.QualifiedName;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Derives the documents of mirrors from the source's documents. A stream or group that exists here
@@ -36,6 +39,8 @@ import java.util.stream.Collectors;
 final class MirrorDocuments {
     private final Mirroring.Order order;
     private final boolean hasTier;
+    private final int featureLevel;
+    private final List<String> roles;
     private final Map<ObjectRef, String> source = new LinkedHashMap<>();
     private final Map<ObjectRef, String> local = new HashMap<>();
     private final Map<ObjectRef, List<ObjectRef>> groupsOf = new HashMap<>();
@@ -50,18 +55,28 @@ final class MirrorDocuments {
     private final Map<ObjectRef, DocumentView> documents = new LinkedHashMap<>();
     private final List<String> notes = new ArrayList<>();
 
+    /** The reasons why objects of the source get no follower. */
+    private final Map<ObjectRef, String> obstacles = new LinkedHashMap<>();
+
+    /** Whether the link asks. It must neither replace a local object nor undo a choice. */
+    private boolean onlyAdds;
+
     MirrorDocuments(
             Mirroring.Order order,
-            List<ObjectInfo> atSource,
+            LinkCalls.Survey atSource,
             List<ObjectInfo> here,
+            int featureLevel,
             boolean hasTier) {
+        this.featureLevel = featureLevel;
+        this.roles = atSource.roles();
         this.hasTier = hasTier;
         this.order = order;
         here.forEach(object -> local.put(object.ref(), object.yaml()));
-        for (ObjectInfo object : atSource) {
+        for (ObjectInfo exported : atSource.objects()) {
+            ObjectInfo object = ComparedObject.withoutExportedDefaults(exported);
             ObjectRef ref = object.ref();
             source.put(ref, object.yaml());
-            if (order.groups() && ref.kind().equals("Group") && !Owned.isOwned(ref.name())) {
+            if (ref.kind().equals("Group") && !Owned.isOwned(ref.name())) {
                 groupsOf.computeIfAbsent(
                                 stream(ref, read(source, ref).input()), _ -> new ArrayList<>())
                         .add(ref);
@@ -84,18 +99,6 @@ final class MirrorDocuments {
                 }
             }
         }
-        if (order.groups() && groupsOf.isEmpty()) {
-            notes.add(
-                    "The link's token sees no native group. If "
-                            + order.link()
-                            + " has any, give the token the right view on them.");
-        }
-        if (order.pipelines() && workflowsOf.isEmpty()) {
-            notes.add(
-                    "The link's token sees no pipeline or schedule. If "
-                            + order.link()
-                            + " has any, give the token the right view on them.");
-        }
     }
 
     void add(StreamPattern pattern) {
@@ -105,15 +108,72 @@ final class MirrorDocuments {
                     "no stream of " + order.link() + " matches " + pattern,
                     "correct the pattern, or let the link's token consume the streams");
         }
+        addWaiting();
+    }
+
+    /**
+     * Returns the documents of the objects that these mirrors lack. A mirror must have the name of
+     * its source.
+     */
+    Map<ObjectRef, String> missing(List<ObjectRef> mirrors) {
+        onlyAdds = true;
+        mirrors.stream().filter(source::containsKey).forEach(waiting::add);
+        addWaiting();
+        Map<ObjectRef, String> missing = new LinkedHashMap<>();
+        documents.forEach((ref, document) -> missing.put(ref, document.yaml()));
+        missing.keySet().removeAll(local.keySet());
+        return missing;
+    }
+
+    private void addWaiting() {
         while (!waiting.isEmpty()) {
             ObjectRef stream = waiting.remove();
-            if (visited.add(stream) && mayMirror(stream)) {
-                addMirror(stream);
+            if (!visited.add(stream) || !mayMirror(stream)) {
+                continue;
+            }
+            addMirror(stream);
+            if (!order.recordsOnly()) {
                 groupsOf.getOrDefault(stream, List.of()).forEach(this::addGroup);
                 workflowsOf.getOrDefault(stream, List.of()).forEach(this::addWorkflow);
                 connectorsOf.getOrDefault(stream, List.of()).forEach(this::addConnector);
+                SourceDifferences.hiddenNamespaces(roles, List.of(stream.namespace())).stream()
+                        .filter(text -> !notes.contains(text))
+                        .forEach(notes::add);
             }
         }
+    }
+
+    void leaveBehind(ObjectRef ref, String obstacle) {
+        if (obstacles.putIfAbsent(ref, obstacle) == null) {
+            notes.add(ref + " stays behind: " + obstacle + ".");
+        }
+    }
+
+    /** Names the users of a source's stream that nothing follows in the mirror's namespace. */
+    List<String> leftBehind(ObjectRef stream, String namespace) {
+        List<ObjectRef> users = new ArrayList<>(workflowsOf.getOrDefault(stream, List.of()));
+        Stream.concat(Stream.of(stream), List.copyOf(users).stream())
+                .flatMap(used -> connectorsOf.getOrDefault(used, List.of()).stream())
+                .forEach(connector -> users.add(connector.ref()));
+        users.addAll(groupsOf.getOrDefault(stream, List.of()));
+        return users.stream()
+                .filter(ref -> !follows(new ObjectRef(ref.kind(), namespace, ref.name())))
+                .map(ref -> ref + (obstacles.containsKey(ref) ? " (" + obstacles.get(ref) + ")" : ""))
+                .toList();
+    }
+
+    /** Returns true unless something keeps an object from following, and notes the reason. */
+    private boolean mayFollow(ObjectRef ref, List<ObjectRef> needed) {
+        needed.stream()
+                .filter(each -> !source.containsKey(each))
+                .forEach(each ->
+                        leaveBehind(ref, "it needs " + each + ", which the link's token does not see"));
+        if (onlyAdds && local.containsKey(ref) && !follows(ref)) {
+            leaveBehind(ref, "a local object has its name");
+        } else if (featureLevel < FeatureLevel.SURVIVAL && !ref.kind().equals("Group")) {
+            leaveBehind(ref, "this cluster needs hadron cluster upgrade");
+        }
+        return !obstacles.containsKey(ref);
     }
 
     /**
@@ -170,7 +230,10 @@ final class MirrorDocuments {
         if (!local.containsKey(stream)
                 || (here.text(StreamFields.MIRROR_LINK).equals(order.link())
                         && here.text(StreamFields.MIRROR_STREAM).equals(name(stream)))) {
-            return true;
+            return !(onlyAdds && here.is(StreamFields.MIRROR_RECORDS_ONLY, true));
+        }
+        if (onlyAdds) {
+            return false;
         }
         if (here.has(StreamFields.MIRROR)) {
             notes.add("Skipped " + name(stream) + ": it mirrors another source.");
@@ -210,10 +273,27 @@ final class MirrorDocuments {
         spec =
                 spec.with(StreamFields.MIRROR_LINK, order.link())
                         .with(StreamFields.MIRROR_STREAM, name(stream));
-        adopt(stream, order.groups() ? spec.with(StreamFields.MIRROR_KAFKA_GROUPS, true) : spec);
+        adopt(stream, withScope(spec, order, featureLevel < FeatureLevel.SAFE_DEFAULTS));
+    }
+
+    /**
+     * Gives a mirror the choice of the command.
+     *
+     * @param namesKafkaGroups whether to write a default that older feature levels lack
+     */
+    static SpecView withScope(SpecView mirror, Mirroring.Order order, boolean namesKafkaGroups) {
+        if (order.recordsOnly()) {
+            return mirror.without(StreamFields.MIRROR_KAFKA_GROUPS)
+                    .with(StreamFields.MIRROR_RECORDS_ONLY, true);
+        }
+        SpecView whole = mirror.without(StreamFields.MIRROR_RECORDS_ONLY);
+        return namesKafkaGroups ? whole.with(StreamFields.MIRROR_KAFKA_GROUPS, true) : whole;
     }
 
     private void addGroup(ObjectRef group) {
+        if (!mayFollow(group, List.of())) {
+            return;
+        }
         ObjectName input = new ObjectName(read(source, group).input());
         SpecView spec = given(group).spec();
         adopt(group, spec.with(GroupFields.MIRROR, true).with(GroupFields.STREAM, input));
@@ -245,51 +325,20 @@ final class MirrorDocuments {
     }
 
     private void addWorkflow(ObjectRef ref) {
-        if (!order.pipelines()) {
-            if (!follows(ref)) {
-                notes.add(ref + " stays behind: add --pipelines to follow it.");
-            }
-            return;
-        }
         SpecView spec = read(source, ref).spec();
-        adopt(ref, spec.with(PipelineFields.MIRROR, true));
-        connectorsOf.getOrDefault(ref, List.of()).forEach(this::addConnector);
-        for (ObjectRef output : outputs(ref.namespace(), spec)) {
-            if (!source.containsKey(output)) {
-                throw new OperationFailure(
-                        FailureKind.NOT_FOUND,
-                        ref
-                                + " writes to "
-                                + name(output)
-                                + ", which the link's token does not see",
-                        "let the token consume that stream at " + order.link());
-            }
-            waiting.add(output);
+        List<ObjectRef> needed = outputs(ref.namespace(), spec);
+        // Calls travel through the input of the callee, and answers through that of the caller.
+        for (ObjectRef partner : partnersOf.getOrDefault(ref, List.of())) {
+            needed.add(
+                    source.containsKey(partner)
+                            ? stream(partner, read(source, partner).input())
+                            : partner);
         }
-        partnersOf.getOrDefault(ref, List.of()).forEach(partner -> addPartner(ref, partner));
-    }
-
-    /** Calls travel through the input of the callee, and answers through that of the caller. */
-    private void addPartner(ObjectRef pipeline, ObjectRef partner) {
-        if (!source.containsKey(partner)) {
-            throw new OperationFailure(
-                    FailureKind.NOT_FOUND,
-                    pipeline + " calls " + partner + ", which the link's token does not see",
-                    "let the token view that pipeline, and consume its input, at " + order.link());
+        if (mayFollow(ref, needed)) {
+            adopt(ref, spec.with(PipelineFields.MIRROR, true));
+            connectorsOf.getOrDefault(ref, List.of()).forEach(this::addConnector);
+            waiting.addAll(needed);
         }
-        ObjectRef input = stream(partner, read(source, partner).input());
-        if (!source.containsKey(input)) {
-            throw new OperationFailure(
-                    FailureKind.NOT_FOUND,
-                    pipeline
-                            + " exchanges calls with "
-                            + partner
-                            + ", whose input "
-                            + name(input)
-                            + " the link's token does not see",
-                    "let the token consume that stream at " + order.link());
-        }
-        waiting.add(input);
     }
 
     /** Returns the streams of a connector, or the pipeline of a handler. */
@@ -304,37 +353,28 @@ final class MirrorDocuments {
 
     private void addConnector(Document connector) {
         ObjectRef ref = connector.ref();
-        if (!visited.add(ref) || (!order.connectors() && follows(ref))) {
+        if (!visited.add(ref)) {
             return;
         }
-        if (!order.connectors()) {
-            notes.add(ref + " stays behind: add --connectors to follow it.");
-        } else if (connector.spec().mirror() != null || connector.spec().restore() != null) {
-            notes.add(ref + " stays behind: it is only a copy at " + order.link() + ".");
-        } else {
-            checkLocalNeeds(connector);
+        String account = connector.spec().account();
+        ObjectRef own = account == null ? null : new ObjectRef("Account", ref.namespace(), account);
+        if (connector.spec().mirror() != null || connector.spec().restore() != null) {
+            leaveBehind(ref, "it is only a copy at " + order.link());
+        } else if (own != null && !local.containsKey(own)) {
+            leaveBehind(ref, "it needs " + own + " in this cluster, and a link copies no accounts");
+        }
+        if (mayFollow(ref, used(connector))) {
+            notePlugins(connector);
             SpecView spec = read(source, ref).spec();
             adopt(
                     ref,
                     spec.with(WorkFields.MIRROR_LINK, order.link())
                             .with(WorkFields.MIRROR_ID, connector.id()));
-            // The plan names a stream that the token does not see.
-            used(connector).stream()
-                    .filter(used -> !isWorkflow(used) && source.containsKey(used))
-                    .forEach(waiting::add);
+            used(connector).stream().filter(used -> !isWorkflow(used)).forEach(waiting::add);
         }
     }
 
-    private void checkLocalNeeds(Document connector) {
-        String name = connector.spec().account();
-        ObjectRef account =
-                name == null ? null : new ObjectRef("Account", connector.namespace(), name);
-        if (account != null && !local.containsKey(account)) {
-            throw new OperationFailure(
-                    FailureKind.NOT_FOUND,
-                    connector.ref() + " needs " + account + ", and a link copies no accounts",
-                    "apply the account here, give the workers here its secrets, and repeat the command");
-        }
+    private void notePlugins(Document connector) {
         // Workers also load local jars, so a missing plugin is no error.
         for (ObjectRef plugin : source.keySet()) {
             if (plugin.kind().equals("Plugin")

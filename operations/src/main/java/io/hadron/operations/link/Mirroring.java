@@ -31,15 +31,14 @@ public final class Mirroring {
      * The arguments.
      *
      * @param namespace of patterns that name none
+     * @param recordsOnly whether to leave out the groups, pipelines, schedules and connectors
      * @param allowDataLoss whether mirrors and following objects may replace local objects
      */
     public record Order(
             String link,
             List<String> patterns,
             String namespace,
-            boolean groups,
-            boolean pipelines,
-            boolean connectors,
+            boolean recordsOnly,
             boolean allowDataLoss,
             boolean takeOver) {}
 
@@ -68,12 +67,6 @@ public final class Mirroring {
     }
 
     private static MirrorDraft ofKafka(Call call, Order order) {
-        if (order.pipelines() || order.connectors()) {
-            throw OperationFailure.usage(
-                    order.link()
-                            + " leads to Kafka, which has no pipelines or connectors to follow",
-                    "leave these options out; Kafka Streams and Connect keep their state in topics");
-        }
         call.say("Asking " + order.link() + " for its topics.");
         MirrorDraft draft =
                 new KafkaDocuments(
@@ -94,19 +87,12 @@ public final class Mirroring {
         call.say("Asking " + order.link() + " for its streams.");
         ClusterStatus cluster = call.admin().status();
         boolean survives = cluster.featureLevel() >= FeatureLevel.SURVIVAL;
-        if ((order.pipelines() || order.connectors()) && !survives) {
-            throw OperationFailure.failed(
-                    "following pipelines and connectors need feature level "
-                            + FeatureLevel.SURVIVAL,
-                    "update all nodes, then: hadron cluster upgrade");
-        }
-        List<ObjectInfo> atSource =
-                ClientTools.of(call.admin()).links().source(order.link(), List.of()).objects();
         MirrorDocuments documents =
                 new MirrorDocuments(
                         order,
-                        atSource.stream().map(ComparedObject::withoutExportedDefaults).toList(),
+                        ClientTools.of(call.admin()).links().source(order.link(), List.of()),
                         call.admin().get("Namespace," + ChosenMirrors.KINDS, "", ""),
+                        cluster.featureLevel(),
                         TierSetup.isComplete(cluster));
         patterns.forEach(documents::add);
         // An older copier reports a group that the source lacks.
@@ -114,7 +100,11 @@ public final class Mirroring {
             documents.addRedriveMarks();
         }
         Report<String> yaml =
-                documents.yaml().withNoteIf(!survives, "This cluster is " + WITHOUT_ORIGINS + ".");
+                documents.yaml().withNoteIf(!survives, "This cluster is " + WITHOUT_ORIGINS + ".")
+                        .withNoteIf(
+                                order.recordsOnly()
+                                        && cluster.featureLevel() < FeatureLevel.SAFE_DEFAULTS,
+                                "This cluster cannot store --records-only yet: repeat the command after hadron cluster upgrade.");
         if (yaml.json().isEmpty()) {
             throw new OperationFailure(
                     FailureKind.CONFLICT,
@@ -166,7 +156,7 @@ public final class Mirroring {
                                         : " and " + (losing.size() - 1) + " more")
                                 + " would be replaced: "
                                 + losing.getFirst().loss(),
-                        "narrow the patterns, or see all losses with --allow-data-loss --dry-run")
+                        "narrow the patterns, mirror only the records, or see all losses with --allow-data-loss --dry-run")
                 .because(FailureCause.MIRROR_LOSSES, "");
     }
 

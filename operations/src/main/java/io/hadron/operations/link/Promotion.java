@@ -76,6 +76,8 @@ public final class Promotion {
     /** The promotion is forced, and the cluster then pauses pipelines and schedules. */
     private boolean holds;
 
+    private boolean lacksWork;
+
     /** Kafka's clients before the last copy of their offsets; null unless a Kafka answers. */
     private @Nullable KafkaFacts copiedClients;
 
@@ -160,7 +162,7 @@ public final class Promotion {
                         "the mirrors are promoted, but their source has got records or offsets meanwhile, or did not answer again",
                         "stop its clients. If none has written here yet, copy each listed topic anew: hadron link mirror "
                                 + order.link()
-                                + " TOPIC --groups --allow-data-loss")
+                                + " TOPIC --allow-data-loss")
                 : OperationFailure.failed(
                         "the mirrors are promoted, but their source has grown meanwhile, or did not answer again",
                         "stop its producers, and save the listed offsets there with hadron peek");
@@ -290,7 +292,8 @@ public final class Promotion {
             warn(
                     fromKafka
                             ? "the source cannot be compared: its groups may have gone on, and its configs may have changed"
-                            : "the source cannot be compared: its jobs stay behind, and each group, pipeline, schedule or connector that nothing follows here");
+                            : "the source cannot be compared: its jobs stay behind, and all that it has got since the link's last look");
+            SourceDifferences.lastKnown(chosen).forEach(this::warn);
             return;
         }
         try {
@@ -299,14 +302,18 @@ public final class Promotion {
                 warnOfStrays();
                 return;
             }
-            SourceDifferences.of(chosen, links().source(order.link(), risks.reachableSources()))
-                    .forEach(this::warn);
+            var found =
+                    SourceDifferences.of(
+                            chosen, links().source(order.link(), risks.reachableSources()));
+            found.warnings().forEach(this::warn);
+            lacksWork = found.lacksWork();
         } catch (HadronException e) {
             // A refusal by the source has another code.
             if (e.code() == ErrorCode.FORBIDDEN) {
                 throw e;
             }
             warn("the source's objects are unknown: " + e.getMessage());
+            lacksWork = !fromKafka;
         }
     }
 
@@ -370,6 +377,9 @@ public final class Promotion {
     }
 
     private String advice() {
+        if (lacksWork) {
+            return "add the objects that the warnings name with hadron link mirror, or name only the streams that are to move. To leave the objects behind, add --accept-loss";
+        }
         List<String> remedies = kafka == null ? List.of() : remedies(kafka);
         if (!remedies.isEmpty()) {
             return String.join("\n  Also, ", remedies);
@@ -392,7 +402,7 @@ public final class Promotion {
     }
 
     private boolean isSafe() {
-        return firstUnsafe() == null;
+        return !lacksWork && firstUnsafe() == null;
     }
 
     private @Nullable String firstUnsafe() {

@@ -6,6 +6,7 @@ import io.hadron.core.fields.GroupFields;
 import io.hadron.core.fields.PipelineFields;
 import io.hadron.core.fields.RoleFields;
 import io.hadron.core.fields.StreamFields;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.RoleSpec.ClusterRight;
@@ -14,13 +15,17 @@ import io.hadron.core.text.Plural;
 import io.hadron.ddl.SpecView;
 import io.hadron.ddl.WorkFields;
 import io.hadron.operations.DocumentViews;
+import io.hadron.operations.schema.ObjectFacts;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,6 +50,19 @@ final class SourceDifferences {
     private final Set<String> namespaces;
     private final List<String> warnings = new ArrayList<>();
 
+    /** The source's streams that the promotion is meant to take, and that have no mirror. */
+    private final Set<String> unmirrored = new LinkedHashSet<>();
+
+    private boolean lacksWork;
+
+    /**
+     * The differences.
+     *
+     * @param lacksWork whether a group, pipeline, schedule or connector may stay behind. Each other
+     *     difference may be intended
+     */
+    record Found(List<String> warnings, boolean lacksWork) {}
+
     private SourceDifferences(ChosenMirrors chosen) {
         this.chosen = chosen;
         this.bySource =
@@ -58,50 +76,77 @@ final class SourceDifferences {
                         .collect(Collectors.toSet());
     }
 
-    /** Each difference may be intended, so none prevents a promotion. */
-    static List<String> of(ChosenMirrors chosen, LinkCalls.Survey atSource) {
+    static Found of(ChosenMirrors chosen, LinkCalls.Survey atSource) {
         SourceDifferences found = new SourceDifferences(chosen);
         List<ComparedObject> objects = ComparedObject.all(atSource.objects());
         found.checkUnlisted(atSource);
+        found.findUnmirrored(objects);
         // The list is cut, and open instances matter most.
         objects.stream()
                 .sorted(Comparator.comparing(object -> !object.kind().equals("Pipeline")))
                 .forEach(found::check);
-        found.addUnmirrored(objects);
+        found.unmirrored.forEach(
+                name -> found.warnings.add("the source's stream " + name + " has no mirror"));
         int more = found.warnings.size() - MAX_WARNINGS;
-        return more <= 0
-                ? found.warnings
-                : Stream.concat(
-                                found.warnings.stream().limit(MAX_WARNINGS),
-                                Stream.of("the source differs in " + Plural.of(more, "more way")))
-                        .toList();
+        if (more > 0) {
+            found.warnings.subList(MAX_WARNINGS, found.warnings.size()).clear();
+            found.warnings.add("the source differs in " + Plural.of(more, "more way"));
+        }
+        return new Found(found.warnings, found.lacksWork);
+    }
+
+    /** Returns the objects that the links saw last, for a source that does not answer. */
+    static List<String> lastKnown(ChosenMirrors chosen) {
+        List<String> known = new ArrayList<>();
+        chosen.streams.forEach((name, mirror) -> {
+            String left = ObjectFacts.of(mirror.info()).leftBehind();
+            if (!left.isEmpty()) {
+                known.add("at the link's last look, " + name + " lacked " + left);
+            }
+        });
+        return known;
+    }
+
+    private void lacks(String warning) {
+        lacksWork = true;
+        warnings.add(warning);
     }
 
     private void checkUnlisted(LinkCalls.Survey survey) {
         if (!survey.allKinds()) {
-            warnings.add(
+            lacks(
                     "the source's pipelines, schedules, connectors and jobs are unknown: a node here is too old to list them");
         }
-        namespaces.stream()
-                .filter(namespace ->
-                        !survey.roles().isEmpty()
-                                && survey.roles().stream()
-                                        .noneMatch(role -> showsAll(role, namespace)))
-                .sorted()
-                .forEach(namespace ->
-                        warnings.add(
-                                "the link's token may not view all of the source's namespace "
-                                        + namespace
-                                        + ", so more may stay behind"));
+        hiddenNamespaces(survey.roles(), namespaces).forEach(this::lacks);
         for (String stream : survey.kafkaStreams()) {
             if (bySource.getOrDefault(stream, List.of()).stream()
                     .anyMatch(mirror -> !mirror.followsKafkaGroups())) {
-                warnings.add(
+                lacks(
                         "Kafka's groups read "
                                 + stream
                                 + " at the source, and its mirror lacks kafkaGroups: only those with a following group are copied");
             }
         }
+    }
+
+    /**
+     * Returns a warning for each namespace that the link's token may not view as a whole. Kafka's
+     * groups without a prefix are in the default namespace, whatever they read.
+     *
+     * @param roles those of the token; empty if the source enforces no rights
+     */
+    static List<String> hiddenNamespaces(List<String> roles, Collection<String> namespaces) {
+        return Stream.concat(namespaces.stream(), Stream.of(NamespaceName.DEFAULT.value()))
+                .distinct()
+                .sorted()
+                .filter(namespace ->
+                        !roles.isEmpty()
+                                && roles.stream().noneMatch(role -> showsAll(role, namespace)))
+                .map(namespace ->
+                        "the link's token may not view all of the source's namespace "
+                                + namespace
+                                + ", so more may stay behind: give it view: [\"*\"] there")
+                .toList();
     }
 
     private static boolean showsAll(String role, String namespace) {
@@ -145,11 +190,16 @@ final class SourceDifferences {
 
     private void checkWorkflow(ComparedObject original, String state) {
         ComparedObject follower = chosen.followers(original.kind()).get(original.name());
-        String command =
-                "link mirror "
-                        + (original.kind().equals("Connector") ? "--connectors" : "--pipelines");
+        String command = "link mirror";
         if (follower == null) {
-            staysBehind(original, state + ": " + command + " follows it");
+            if (uses(original, name -> bySource.containsKey(name) || unmirrored.contains(name))
+                    || chosen.pipelines.containsKey(
+                            original.qualified(
+                                    original.spec().text(WorkFields.STAGE).replaceFirst("/.*", "")))) {
+                lacks("the source's " + original.ref() + " stays behind " + state);
+            } else {
+                staysBehind(original, state);
+            }
             return;
         }
         String followed = follower.spec().text(WorkFields.MIRROR_ID);
@@ -181,13 +231,15 @@ final class SourceDifferences {
         }
     }
 
+    private static boolean uses(ComparedObject object, Predicate<String> stream) {
+        return stream.test(object.stream())
+                || stream.test(object.qualified(object.spec().text(WorkFields.OUTPUT)))
+                || object.outputs().stream().anyMatch(stream);
+    }
+
     private void staysBehind(ComparedObject object, String how) {
         String namespace = object.namespace();
-        boolean usesMirror =
-                bySource.containsKey(object.stream())
-                        || bySource.containsKey(
-                                namespace + "/" + object.spec().text(WorkFields.OUTPUT))
-                        || object.outputs().stream().anyMatch(bySource::containsKey);
+        boolean usesMirror = uses(object, bySource::containsKey);
         // With links both ways, the source's object may be the copy of one here.
         boolean isHere =
                 chosen.hasNamesake(object)
@@ -214,10 +266,13 @@ final class SourceDifferences {
 
     private void checkGroup(ComparedObject group) {
         String name = group.info().ref().name();
+        if (unmirrored.contains(group.stream())) {
+            lacks("the source's " + group.ref() + " stays behind with its stream");
+        }
         for (ComparedObject mirror : bySource.getOrDefault(group.stream(), List.of())) {
             ComparedObject follower = chosen.groups.get(mirror.namespace() + "/" + name);
             if (follower == null) {
-                warnings.add(
+                lacks(
                         "the progress of the source's group "
                                 + name
                                 + " on "
@@ -245,7 +300,7 @@ final class SourceDifferences {
         }
     }
 
-    private void addUnmirrored(List<ComparedObject> objects) {
+    private void findUnmirrored(List<ComparedObject> objects) {
 
         for (ComparedObject object : objects) {
             if (object.kind().equals("Stream")
@@ -255,7 +310,7 @@ final class SourceDifferences {
                     && !object.document().isMirror()
                     && !bySource.containsKey(object.name())
                     && !chosen.promotedBefore.contains(object.name())) {
-                warnings.add("the source's stream " + object.name() + " has no mirror");
+                unmirrored.add(object.name());
             }
         }
     }

@@ -63,6 +63,16 @@ public final class ObjectFacts {
         return facts.path("growsFrom").asInt();
     }
 
+    /** Returns true for a mirror whose link adds all consumers of its source. */
+    public boolean followsAll() {
+        return facts.path("followsAll").asBoolean();
+    }
+
+    /** Names the consumers that a mirror lacked at the link's last look; empty = none. */
+    public String leftBehind() {
+        return facts.path("leftBehind").asText();
+    }
+
     /** Returns true for a paused schedule. */
     public boolean paused() {
         return facts.path("paused").asBoolean();

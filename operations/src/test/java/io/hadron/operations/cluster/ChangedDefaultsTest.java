@@ -18,6 +18,7 @@ class ChangedDefaultsTest {
                     object("Stream", "dead", ""),
                     object("Stream", "prices", "retention: {compact: true}"),
                     object("Stream", "plain", ""),
+                    object("Stream", "copy", "mirror: {link: eu}"),
                     object("Group", "counting", "stream: plain, maxDeliveries: 3"),
                     object("Group", "careful", "stream: plain, deadLetter: dead"),
                     object("Group", "cache", "stream: prices, deadLetter: dead"),
@@ -53,6 +54,7 @@ class ChangedDefaultsTest {
                     ordering: none, before       | Connector/default/hook
                     deadLetter: none             | Group/default/counting
                     remove maxDeliveries         | Group/default/counting
+                    --records-only               | Stream/default/copy
                     retention.unfinished: delete | Stream/default/orders Stream/default/prices
                     """)
     void eachChangeNamesOnlyTheObjectsThatItConcerns(String keep, String objects) {

@@ -50,9 +50,9 @@ class KafkaRisksTest {
     }
 
     @Test
-    void offsetsThatNobodyAskedForAreOnlyNamed() {
+    void offsetsThatAreNotCopiedPreventAPromotion() {
         KafkaRisks risks = risks(false, group(0, 4), group(0, 5));
-        assertThat(risks.isSafe(ORDERS)).isTrue();
+        assertThat(risks.isSafe(ORDERS)).isFalse();
         assertThat(risks.warnings).singleElement().asString().contains("billing", "not copied");
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.client.admin.ObjectInfo;
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.client.internal.admin.LinkCalls;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.operations.Report;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,9 +28,10 @@ class MirrorDocumentsTest {
         var documents =
                 new MirrorDocuments(
                         new Mirroring.Order(
-                                "eu", List.of(), "shop", true, true, false, false, false),
-                        source,
+                                "eu", List.of(), "shop", false, false, false),
+                        new LinkCalls.Survey(source, true, List.of(), List.of()),
                         List.of(local),
+                        FeatureLevel.SAFE_DEFAULTS,
                         false);
         documents.add(StreamPattern.parse(pattern, "shop"));
         return documents.yaml();
@@ -53,11 +56,11 @@ class MirrorDocumentsTest {
                         """
                         kind: Namespace metadata: name: shop
                         --- kind: Stream metadata: namespace: shop name: orders
-                        spec: retention: compact: true mirror: link: eu stream: shop/orders kafkaGroups: true
+                        spec: retention: compact: true mirror: link: eu stream: shop/orders
                         --- kind: Group metadata: namespace: shop name: billing
                         spec: stream: orders ordering: key maxInFlight: 7 deadLetter: letters mirror: true
                         --- kind: Stream metadata: namespace: shop name: letters
-                        spec: mirror: link: eu stream: shop/letters kafkaGroups: true
+                        spec: mirror: link: eu stream: shop/letters
                         """);
     }
 
@@ -103,10 +106,10 @@ class MirrorDocumentsTest {
                             "name: parent",
                             "name: child");
         }
-        assertThatThrownBy(() -> mirror("orders", source.subList(0, 3)))
-                .hasMessageContaining("calls Pipeline/shop/child");
-        assertThatThrownBy(() -> mirror("orders", source.subList(0, 4)))
-                .hasMessageContaining("whose input shop/parcels");
+        assertThat(mirror("orders", source.subList(0, 3)).notes().toString())
+                .contains("Pipeline/shop/parent stays behind: it needs Pipeline/shop/child");
+        assertThat(mirror("orders", source.subList(0, 4)).notes().toString())
+                .contains("it needs Stream/shop/parcels");
     }
 
     @Test
@@ -143,7 +146,8 @@ class MirrorDocumentsTest {
                                 .json())
                 .contains("stream: shop/paid", "name: second", "history: 7")
                 .doesNotContain("unique");
-        assertThatThrownBy(() -> mirror("orders", source.subList(0, 3)))
-                .hasMessageContaining("writes to shop/paid");
+        Report<String> hidden = mirror("orders", source.subList(0, 3));
+        assertThat(hidden.json()).contains("shop/orders").doesNotContain("name: first");
+        assertThat(hidden.notes().toString()).contains("it needs Stream/shop/paid");
     }
 }

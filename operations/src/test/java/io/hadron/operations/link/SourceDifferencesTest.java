@@ -33,6 +33,10 @@ class SourceDifferencesTest {
         return new LinkCalls.Survey(objects, true, List.of(), List.of());
     }
 
+    private static List<String> warnings(ChosenMirrors chosen, LinkCalls.Survey source) {
+        return SourceDifferences.of(chosen, source).warnings();
+    }
+
     private static ChosenMirrors choose(String... streams) {
         return new ChosenMirrors(new Promotion.Order("eu", List.of(streams), false, true), HERE);
     }
@@ -49,14 +53,14 @@ class SourceDifferencesTest {
                                 "billing",
                                 "stream: orders, deadLetter: letters, ordering: key"),
                         object("Group", "audit", "stream: orders"));
-        assertThat(SourceDifferences.of(choose(), survey(source)))
+        assertThat(warnings(choose(), survey(source)))
                 .containsExactly(
                         "Stream/shop/orders: type is Standard here, but OutTable at the source",
                         "the source of shop/letters is a mirror too, and its own lag is not checked",
                         "Group/shop/billing: ordering is unset here, but key at the source",
                         "the progress of the source's group audit on shop/orders is not copied: no group follows it",
                         "the source's stream shop/later has no mirror");
-        assertThat(SourceDifferences.of(choose("shop/letters"), survey(source))).hasSize(1);
+        assertThat(warnings(choose("shop/letters"), survey(source))).hasSize(1);
     }
 
     @ParameterizedTest
@@ -72,7 +76,36 @@ class SourceDifferencesTest {
                         "",
                         0);
 
-        assertThat(SourceDifferences.of(choose(), survey(List.of(group)))).hasSize(differences);
+        assertThat(warnings(choose(), survey(List.of(group)))).hasSize(differences);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    Group     | stream: orders                   | true  | true
+                    Pipeline  | input: orders                    | true  | true
+                    Schedule  | stream: orders                   | true  | true
+                    Connector | source: files, output: orders    | true  | true
+                    Group     | stream: later                    | true  | false
+                    Pipeline  | input: later                     | true  | false
+                    Job       | input: orders                    | false | false
+                    """)
+    void onlyWorkThatStaysBehindPreventsAPromotion(
+            String kind, String spec, boolean ofAll, boolean ofNamed) {
+        var source = survey(List.of(object("Stream", "later", ""), object(kind, "new", spec)));
+        assertThat(SourceDifferences.of(choose(), source).lacksWork()).isEqualTo(ofAll);
+        assertThat(SourceDifferences.of(choose("shop/orders", "shop/letters"), source).lacksWork())
+                .isEqualTo(ofNamed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'*', false", "shop, true", "default, true"})
+    void aTokenThatMayNotViewAllGroupsPreventsAPromotion(String namespace, boolean lacksWork) {
+        String role = "{spec: {allow: [{namespace: '%s', view: ['*']}]}}".formatted(namespace);
+        var source = new LinkCalls.Survey(List.of(), true, List.of(), List.of(role));
+        assertThat(SourceDifferences.of(choose(), source).lacksWork()).isEqualTo(lacksWork);
     }
 
     @Test
@@ -100,7 +133,7 @@ class SourceDifferencesTest {
                         object("Account", "both", ""),
                         object("Plugin", "code", ""));
 
-        assertThat(SourceDifferences.of(chosen, survey(source)))
+        assertThat(warnings(chosen, survey(source)))
                 .satisfiesExactly(
                         text ->
                                 assertThat(text)
@@ -112,9 +145,9 @@ class SourceDifferencesTest {
 
     @Test
     void saysWhatTheListMayLack() {
-        String role = "{spec: {allow: [{namespace: 'sh*', consume: ['*'], view: ['%s']}]}}";
+        String role = "{spec: {allow: [{namespace: 'sh*', consume: ['*'], view: ['%s']}, {namespace: default, view: ['*']}]}}";
         assertThat(
-                        SourceDifferences.of(
+                        warnings(
                                 choose(),
                                 new LinkCalls.Survey(
                                         List.of(),
@@ -123,7 +156,7 @@ class SourceDifferencesTest {
                                         List.of(role.replace("%s", "*")))))
                 .isEmpty();
         assertThat(
-                        SourceDifferences.of(
+                        warnings(
                                         choose(),
                                         new LinkCalls.Survey(
                                                 List.of(),

@@ -63,7 +63,8 @@ final class MirrorCodec {
             case MirrorSpec.Linked source ->
                     out.setLink(source.link())
                             .setStream(source.stream().toString())
-                            .setKafkaGroups(source.kafkaGroups());
+                            .setKafkaGroups(source.kafkaGroups())
+                            .setRecordsOnly(source.recordsOnly());
             case MirrorSpec.Restored(String tag) -> out.setRestore(tag);
         }
         if (spec instanceof MirrorSpec.Linked source && source.fromKafka()) {
@@ -79,7 +80,8 @@ final class MirrorCodec {
                             spec.getLink(),
                             QualifiedName.parse(spec.getStream()),
                             spec.getKafkaGroups(),
-                            spec.hasTopic() ? spec.getTopic() : null);
+                            spec.hasTopic() ? spec.getTopic() : null,
+                            spec.getRecordsOnly());
             case RESTORE -> new MirrorSpec.Restored(spec.getRestore());
             case ORIGIN_NOT_SET -> throw ValueCodec.unknown("origin", spec);
         };
@@ -97,6 +99,7 @@ final class MirrorCodec {
             out.setPromotedFrom(encode(origin));
         }
         state.promotedGroups().forEach(group -> out.addPromotedGroups(group.value()));
+        out.setLeftBehind(state.leftBehind());
         out.addAllPromotedEnds(state.promotedEnds()).setLossAtMs(state.lossAtMs());
         state.parts()
                 .forEach((partition, part) -> out.addParts(encode(part).setPartition(partition)));
@@ -132,7 +135,8 @@ final class MirrorCodec {
                 state.hasPromotedFrom() ? decode(state.getPromotedFrom()) : null,
                 state.getPromotedGroupsList().stream().map(ObjectId::new).toList(),
                 state.getPromotedEndsList(),
-                state.getLossAtMs());
+                state.getLossAtMs(),
+                state.getLeftBehind());
     }
 
     private static CrcMirrorPin encode(MirrorState.Pin pin) {
@@ -210,6 +214,7 @@ final class MirrorCodec {
                                             copied.periods(),
                                             copied.lineage()));
             case MirrorCommand.SourceRestored source -> out.setSourceCreatedMs(source.createdMs());
+            case MirrorCommand.LeftBehind left -> out.setLeftBehind(left.text());
             case MirrorCommand.Held held ->
                     out.setPartition(held.partition()).setHeldAtMs(held.atMs());
         };
@@ -249,6 +254,7 @@ final class MirrorCodec {
                             new ScheduleLineage(schedule.getIdentity(), schedule.getSettledMs()));
             case SOURCE_CREATED_MS ->
                     new MirrorCommand.SourceRestored(stream, epoch, note.getSourceCreatedMs());
+            case LEFT_BEHIND -> new MirrorCommand.LeftBehind(stream, epoch, note.getLeftBehind());
             case NOTE_NOT_SET -> throw ValueCodec.unknown("note", note);
         };
     }

@@ -56,6 +56,7 @@ class MirrorCodecTest {
                                         2,
                                         List.of(period),
                                         new ScheduleLineage("first", 9)),
+                                new MirrorCommand.LeftBehind(ID, 1, "Group/a/g"),
                                 new MirrorCommand.SourceRestored(ID, 1, 8)),
                         5);
         assertThat(CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(report))))
@@ -68,7 +69,9 @@ class MirrorCodecTest {
             LinkSpec link = new LinkSpec("kafka+tls://k", "c", null, mechanism);
             assertThat(MirrorCodec.decode(MirrorCodec.encode(link))).isEqualTo(link);
         }
-        MirrorSpec mirror = new MirrorSpec.Linked("l", NAME, true, "a..b");
+        MirrorSpec mirror = new MirrorSpec.Linked("l", NAME, true, "a..b", true);
+        MirrorState lacking = MirrorState.NONE.withLeftBehind("Group/a/g");
+        assertThat(MirrorCodec.decode(MirrorCodec.encode(lacking))).isEqualTo(lacking);
         assertThat(MirrorCodec.decode(MirrorCodec.encode(mirror))).isEqualTo(mirror);
         MirrorState promoted = MirrorState.promoted(mirror, List.of(), List.of(6L, -1L), 0);
         assertThat(MirrorCodec.decode(MirrorCodec.encode(promoted)).promotedEnds())

@@ -5,7 +5,6 @@ import io.hadron.control.session.TrafficObserver;
 import io.hadron.control.shard.ReadMemory;
 import io.hadron.control.share.Shares;
 import io.hadron.core.cluster.MetadataView;
-import io.hadron.core.cluster.planner.StreamDefaults;
 import io.hadron.proto.wire.AllocateProducerResponse;
 import io.hadron.server.api.batch.ProducerBatchChecks;
 import io.hadron.server.api.calls.FreshMetadata;
@@ -119,9 +118,7 @@ final class Handlers {
         this.changes =
                 new ChangeAnswers(
                         schema,
-                        new StreamDefaults(
-                                config.cluster().defaultPartitions(),
-                                config.cluster().defaultReplicas()),
+                        config.cluster().streamDefaults(),
                         config.cluster().replicaMinimum(),
                         commands,
                         fresh,

@@ -8,6 +8,7 @@ import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.cluster.planner.Consequences;
+import io.hadron.core.cluster.planner.MirrorRules;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.planner.ReplicaGrowth;
@@ -315,7 +316,9 @@ final class SchemaAnswers {
         for (String config : IgnoredConfigs.of(stream.meta().labels().values()).keySet()) {
             first |= namedConfigs.add(stream.name().namespace() + "/" + config);
         }
-        return first || !StreamHazard.of(stream.spec(), stream.meta().labels()).isEmpty();
+        return first
+                || !stream.copy().leftBehind().isEmpty()
+                || !StreamHazard.of(stream.spec(), stream.meta().labels()).isEmpty();
     }
 
     private static boolean matches(String wanted, String found) {
@@ -359,11 +362,13 @@ final class SchemaAnswers {
     }
 
     /** The facts about a present or former mirror that its document lacks. */
-    private static @Nullable JsonText facts(SchemaObject.StreamInfo stream) {
+    private static @Nullable JsonText facts(SchemaObject.StreamInfo stream, int level) {
         if (stream.spec().mirror() instanceof MirrorSpec.Linked) {
             return new JsonText()
                     .put("partitions", stream.spec().partitions())
-                    .put("maxRecordBytes", stream.spec().maxRecordSize().bytes());
+                    .put("maxRecordBytes", stream.spec().maxRecordSize().bytes())
+                    .put("followsAll", MirrorRules.followsAll(level, stream))
+                    .put("leftBehind", stream.copy().leftBehind());
         }
         return switch (stream.copy().promotedFrom()) {
             case null -> null;
@@ -387,9 +392,9 @@ final class SchemaAnswers {
         JsonText facts =
                 switch (object) {
                     case SchemaObject.StreamInfo stream when growing.test(stream) ->
-                            Objects.requireNonNullElseGet(facts(stream), JsonText::new)
+                            Objects.requireNonNullElseGet(facts(stream, level), JsonText::new)
                                     .put("growsFrom", stream.spec().replicas());
-                    case SchemaObject.StreamInfo stream -> facts(stream);
+                    case SchemaObject.StreamInfo stream -> facts(stream, level);
                     // A backup saves the pause with the document.
                     case SchemaObject.ScheduleInfo schedule when schedule.paused() ->
                             new JsonText().put("paused", true);

@@ -128,7 +128,7 @@ class MovingGuideTest {
         move.run(0, "stream create dry-taken");
         move.link("dry", "old");
 
-        assertThat(omissions(move.run(4, "link mirror dry *dry* --dry-run -o json")))
+        assertThat(omissions(move.run(4, "link mirror dry *dry* --records-only --dry-run -o json")))
                 .contains(
                         "name dry..b []",
                         "name default..dry []",
@@ -145,7 +145,7 @@ class MovingGuideTest {
                 .noneMatch(line -> line.startsWith("unchecked"));
         move.run(4, "link mirror dry *dry*");
         move.run(3, "link mirror dry absent");
-        move.run(2, "link mirror dry wet --pipelines");
+        move.run(2, "link mirror dry wet --groups --records-only");
         assertThat(move.run(0, "link status dry -o json").json()).isEmpty();
     }
 
@@ -285,7 +285,7 @@ class MovingGuideTest {
         move.topic("counter-sums-changelog", 1, "cleanup.policy=compact");
 
         assertThat(move.run(4, "link promote job").err())
-                .contains("counter would lose its state", "hadron link mirror job clicks --groups");
+                .contains("counter would lose its state", "hadron link mirror job clicks");
         mirror("job", "clicks");
         assertThat(move.run(0, "link promote job -o json").json().path("streams")).hasSize(2);
     }

@@ -116,6 +116,7 @@ final class MirrorReports {
         private StreamSpec spec;
         private MirrorState.@Nullable Pin pin;
         private String obstacle;
+        private String leftBehind;
         private boolean stopped;
 
         Draft(StreamInfo before) {
@@ -124,6 +125,7 @@ final class MirrorReports {
             this.spec = before.spec();
             this.pin = before.copy().pin();
             this.obstacle = before.copy().obstacle();
+            this.leftBehind = before.copy().leftBehind();
         }
 
         void take(MirrorCommand.Note note) {
@@ -138,6 +140,7 @@ final class MirrorReports {
                 }
                 case MirrorCommand.ScheduleCopied original -> copy(original);
                 case MirrorCommand.SourceRestored source -> backdate(source.createdMs());
+                case MirrorCommand.LeftBehind left -> leftBehind = left.text();
                 case MirrorCommand.Lost lost -> lose(lost.partition(), lost.total());
                 case MirrorCommand.Held held ->
                         change(held.partition(), part -> part.withHeldAt(held.atMs()));
@@ -267,7 +270,8 @@ final class MirrorReports {
                             revised ? before.meta().revised(report.timeMs()) : before.meta(),
                             before.name(),
                             spec,
-                            new MirrorState(before.copy().epoch(), pin, obstacle, parts),
+                            new MirrorState(before.copy().epoch(), pin, obstacle, parts)
+                                    .withLeftBehind(leftBehind),
                             before.tier());
             if (!next.equals(before)) {
                 editor.put(next);

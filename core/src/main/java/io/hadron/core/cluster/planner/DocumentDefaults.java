@@ -7,6 +7,7 @@ import io.hadron.core.fields.GroupFields;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupChoices;
 import io.hadron.core.model.GroupSpec;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.OnUnknown;
 import io.hadron.core.model.PipelineChoices;
 import io.hadron.core.model.PipelineSpec;
@@ -54,6 +55,8 @@ public final class DocumentDefaults {
         return switch (document.spec()) {
             case GroupSpec group -> !group.choices().equals(GroupChoices.NONE);
             case PipelineSpec pipeline -> pipeline.needsChoices();
+            case StreamSpec stream ->
+                    stream.mirror() instanceof MirrorSpec.Linked source && source.recordsOnly();
             case Spec _ -> false;
         };
     }
@@ -80,6 +83,9 @@ public final class DocumentDefaults {
         return switch (wish.spec()) {
             case GroupSpec group -> with(wish, storable(wish.name(), group));
             case PipelineSpec pipeline when !storesChoices -> with(wish, withoutChoices(pipeline));
+            case StreamSpec stream
+                    when !storesChoices && stream.mirror() instanceof MirrorSpec.Linked source ->
+                    with(wish, stream.withMirror(source.withRecordsOnly(false)));
             case Spec _ -> wish;
         };
     }

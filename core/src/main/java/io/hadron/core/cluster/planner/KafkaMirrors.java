@@ -34,7 +34,8 @@ final class KafkaMirrors {
                             source.link(),
                             wish.name(),
                             source.kafkaGroups(),
-                            KafkaNames.topic(wish.name()));
+                            KafkaNames.topic(wish.name()),
+                            source.recordsOnly());
             return new DesiredObject(
                     wish.ref(),
                     wish.labels(),

@@ -2,6 +2,7 @@ package io.hadron.core.cluster.planner;
 
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.model.DataSize;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.LinkSpec;
@@ -20,6 +21,14 @@ import org.jspecify.annotations.Nullable;
 /** The rules for the field {@code mirror} of one object. */
 public final class MirrorRules {
     private MirrorRules() {}
+
+    /** Returns true if the link adds all consumers of a mirror's source, also later ones. */
+    public static boolean followsAll(int featureLevel, StreamInfo stream) {
+        return featureLevel >= FeatureLevel.SAFE_DEFAULTS
+                && stream.spec().mirror() instanceof MirrorSpec.Linked source
+                && !source.recordsOnly()
+                && !stream.name().name().isOwned();
+    }
 
     static boolean areUsedBy(DesiredObject wish) {
         return wish.spec() instanceof LinkSpec

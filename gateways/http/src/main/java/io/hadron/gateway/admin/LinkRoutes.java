@@ -23,14 +23,11 @@ final class LinkRoutes {
             Param.text("pattern", "Streams of the source, such as shop/*, or topics of a Kafka.")
                     .required()
                     .repeated();
-    private static final Param<Boolean> GROUPS =
-            Param.flag("groups", "Also follow their groups, and mirror their dead letters.");
-    private static final Param<Boolean> PIPELINES =
-            Param.flag(
-                    "pipelines",
-                    "Also follow their pipelines and schedules, and mirror the outputs.");
-    private static final Param<Boolean> CONNECTORS =
-            Param.flag("connectors", "Also follow their connectors, with their progress.");
+    private static final Param<Boolean> RECORDS_ONLY =
+            Param.flag("recordsOnly", "Leave out the groups, pipelines, schedules and connectors.");
+    private static final Param<Boolean> GROUPS = Param.flag("groups", "Names the default.");
+    private static final Param<Boolean> PIPELINES = Param.flag("pipelines", "Names the default.");
+    private static final Param<Boolean> CONNECTORS = Param.flag("connectors", "Names the default.");
     private static final Param<Boolean> ALLOW_DATA_LOSS =
             Param.flag("allowDataLoss", "Replace local objects of these names.");
     private static final Param<String> STREAM =
@@ -39,7 +36,7 @@ final class LinkRoutes {
                             "A mirror such as shop/orders, or a pattern. Default: all of the link.")
                     .repeated();
     private static final Param<Boolean> ACCEPT_LOSS =
-            Param.flag("acceptLoss", "Also if the source is gone, or a mirror is behind.");
+            Param.flag("acceptLoss", "Also if the source is gone, a mirror is behind, or a group, pipeline or connector stays behind.");
 
     private static final Param<Boolean> REPLACE =
             Param.flag("replace", "Follow the ACLs also for documents that exist already.");
@@ -52,6 +49,7 @@ final class LinkRoutes {
                         .command("link mirror")
                         .params(
                                 PATTERN,
+                                RECORDS_ONLY,
                                 GROUPS,
                                 PIPELINES,
                                 CONNECTORS,
@@ -86,14 +84,17 @@ final class LinkRoutes {
     }
 
     private static HttpAnswer<MirrorResult> mirror(Request request) {
+        if (request.get(RECORDS_ONLY)
+                && (request.get(GROUPS) || request.get(PIPELINES) || request.get(CONNECTORS))) {
+            throw OperationFailure.usage(
+                    "recordsOnly excludes groups, pipelines and connectors", "Leave them out.");
+        }
         var order =
                 new Mirroring.Order(
                         request.path("name"),
                         request.all(PATTERN),
                         "default",
-                        request.get(GROUPS),
-                        request.get(PIPELINES),
-                        request.get(CONNECTORS),
+                        request.get(RECORDS_ONLY),
                         request.get(ALLOW_DATA_LOSS),
                         request.get(TAKE_OVER));
         if (!ObjectRoutes.wantsYaml(request)) {

@@ -107,7 +107,7 @@ class RegionGuidesTest {
                 .untilAsserted(() ->
                         assertThat(run(0, "us pipeline instances shop/local").out())
                                 .contains("sku-7"));
-        assertThat(run(0, "us link promote eu shop/prices").err()).contains("group forgotten");
+        assertThat(run(0, "us link promote eu shop/prices").out()).contains("shop/forgotten");
         run(0, "us pub shop/prices --key sku-7 dear");
         run(4, "us pub shop/orders refused");
     }
