@@ -12,7 +12,8 @@ import java.util.stream.LongStream;
  * later. So a jump of one clock changes nothing, even if only two clocks are known.
  *
  * <p>A node that starts has no time to run on with. It takes the time of a running node, or one on
- * which two clocks agree. A node without others follows its own clock.
+ * which two clocks agree. A member that hears nobody goes by its own clock only until it hears
+ * another, and passes that guess on to nobody. A node without others follows its own clock.
  *
  * <p>All times are kept as their distance from the steady clock, in milliseconds.
  */
@@ -32,6 +33,7 @@ public final class ClusterTime {
     private long aheadMs;
     private long voteFromMs = Long.MIN_VALUE;
     private boolean settled;
+    private boolean guessed;
 
     /**
      * @param lastMs the last time that an earlier process has known, or 0
@@ -52,8 +54,10 @@ public final class ClusterTime {
         if (before != null && differ(before, clockMs - steadyMs)) {
             voteFromMs = steadyMs + DOUBT_MS;
         }
-        if (!settled && agreedMs != 0) {
+        if (!isConfirmed() && agreedMs != 0) {
             settleAt(agreedMs - steadyMs);
+        } else if (guessed) {
+            settleAt(earliestMs());
         }
     }
 
@@ -96,30 +100,39 @@ public final class ClusterTime {
         }
     }
 
-    /**
-     * Ends the wait for other nodes. Of clocks that disagree the earliest counts, since it ends no
-     * wait early. But a clock that is behind the last process is wrong.
-     */
+    /** Ends the wait for other nodes. */
     public void settle(int members) {
         if (!settled) {
-            settleAt(
-                    members == 1
-                            ? ownMs
-                            : Arrays.stream(clocks())
-                                    .filter(clock -> clock > savedMs - TOLERANCE_MS)
-                                    .findFirst()
-                                    .orElse(savedMs));
+            settleAt(members == 1 ? ownMs : earliestMs());
+            guessed = members > 1 && others.isEmpty();
         }
     }
 
-    private void settleAt(long chosenMs) {
-        aheadMs = chosenMs;
-        settled = true;
+    /**
+     * Of clocks that disagree the earliest counts, since it ends no wait early. But a clock that is
+     * behind the last process is wrong.
+     */
+    private long earliestMs() {
+        return Arrays.stream(clocks())
+                .filter(clock -> clock > savedMs - TOLERANCE_MS)
+                .findFirst()
+                .orElse(savedMs);
     }
 
-    /** Returns false while the time is only a guess, on which no timer may rely. */
+    private void settleAt(long chosenMs) {
+        aheadMs = differ(ownMs, chosenMs) ? chosenMs : ownMs;
+        settled = true;
+        guessed = false;
+    }
+
+    /** Returns false while the node waits for other clocks. No timer may rely on the time yet. */
     public boolean isSettled() {
         return settled;
+    }
+
+    /** Tells whether other nodes may take this time. */
+    public boolean isConfirmed() {
+        return settled && !guessed;
     }
 
     /** Returns how far the cluster's time is ahead of the steady clock. */

@@ -26,9 +26,9 @@ class ClusterTimeTest {
         }
     }
 
-    private ClusterTime running(int members) {
+    private ClusterTime running() {
         ClusterTime time = new ClusterTime(0, now, now);
-        time.settle(members);
+        time.settle(1);
         return time;
     }
 
@@ -38,7 +38,7 @@ class ClusterTimeTest {
             SplittableRandom random = new SplittableRandom(seed);
             int members = random.nextInt(2, 6);
             int connected = random.nextInt(1, members + 1);
-            ClusterTime time = running(members);
+            ClusterTime time = running();
             for (int step = 0; step < 30; step++) {
                 long[] errors = new long[connected];
                 errors[random.nextInt(connected)] = ERRORS[random.nextInt(ERRORS.length)];
@@ -53,7 +53,7 @@ class ClusterTimeTest {
     @Test
     void theTimeFollowsAMajorityInBothDirections() {
         for (long error : ERRORS) {
-            ClusterTime time = running(3);
+            ClusterTime time = running();
             pass(time, 1, 3, 0, 0, 0);
             pass(time, 5, 3, 0, error, error);
             assertThat(time.aheadMs()).isEqualTo(error);
@@ -64,7 +64,7 @@ class ClusterTimeTest {
 
     @Test
     void readingsThatHaveWaitedForAPausedProcessAreNoMajority() {
-        ClusterTime time = running(3);
+        ClusterTime time = running();
         pass(time, 5, 3, 0, 0, 0);
         now += HOUR;
         pass(time, 1, 3, 0, -HOUR, -HOUR);
@@ -109,6 +109,56 @@ class ClusterTimeTest {
     }
 
     @Test
+    void aWrongClockThatHasWaitedInVainDoesNotMisleadTheNextNode() {
+        for (long error : new long[] {WRONG, -WRONG}) {
+            ClusterTime first = new ClusterTime(now - HOUR, now + error, now);
+            pass(first, 5, 3, error);
+            first.settle(3);
+            assertThat(first.isConfirmed()).isFalse();
+
+            pass(first, 1, 3, error, 0);
+            assertThat(first.isConfirmed()).isTrue();
+            assertThat(first.aheadMs()).isZero();
+        }
+    }
+
+    @Test
+    void aGuessGivesWayToTheTimeOfARunningNode() {
+        ClusterTime time = new ClusterTime(0, now - WRONG, now);
+        time.settle(3);
+        time.heard(new NodeId(1), now, now, now);
+        assertThat(time.aheadMs()).isZero();
+    }
+
+    @Test
+    void aFirstReadingThatComesLateDoesNotOutvoteARightClock() {
+        ClusterTime time = new ClusterTime(0, now, now);
+        time.heard(new NodeId(1), now - 1_500, now - 1_500, now);
+        time.sees(now, now, 3);
+        assertThat(time.aheadMs()).isZero();
+    }
+
+    @Test
+    void aNodeThatWakesFromASuspendCatchesUpWithOneOtherClock() {
+        ClusterTime time = running();
+        pass(time, 5, 3, 0, 0);
+        pass(time, 5, 3, HOUR, HOUR);
+        assertThat(time.aheadMs()).isEqualTo(HOUR);
+    }
+
+    @Test
+    void anOutvotedNodeWhoseSteadyClockDriftsKeepsUpWithTheOthers() {
+        for (long driftMs : new long[] {100, -100}) {
+            ClusterTime time = running();
+            for (long sumMs = 0; Math.abs(sumMs) < 60_000; sumMs += driftMs) {
+                pass(time, 1, 3, WRONG, sumMs, sumMs);
+                assertThat(Math.abs(time.aheadMs() - sumMs))
+                        .isLessThanOrEqualTo(ClusterTime.TOLERANCE_MS);
+            }
+        }
+    }
+
+    @Test
     void theFirstNodeOfAClusterIsOutvotedAsSoonAsTwoHaveJoined() {
         ClusterTime time = new ClusterTime(0, now - WRONG, now);
         time.settle(1);
@@ -118,7 +168,7 @@ class ClusterTimeTest {
 
     @Test
     void aLastNodeFollowsTheJumpsOfItsClockButNotAnErrorThatItKnows() {
-        ClusterTime time = running(2);
+        ClusterTime time = running();
         pass(time, 5, 2, WRONG, 0);
         time.lost(new NodeId(1));
         pass(time, 5, 1, WRONG);

@@ -140,8 +140,12 @@ public final class NodeClock implements StreamClock {
     public void awaitAgreement() throws InterruptedException {
         boolean _ = members.getAsInt() == 1 || settled.await(PATIENCE_MS, TimeUnit.MILLISECONDS);
         synchronized (this) {
+            look();
             agreed.settle(members.getAsInt());
             look();
+            if (!agreed.isConfirmed()) {
+                return; // a saved guess could make the next process distrust the right clocks
+            }
         }
         tick();
     }
@@ -270,7 +274,7 @@ public final class NodeClock implements StreamClock {
         long agreedMs = look();
         return ClockReading.newBuilder()
                 .setUnixMs(verdict.systemMs)
-                .setAgreedMs(agreed.isSettled() ? agreedMs : 0)
+                .setAgreedMs(agreed.isConfirmed() ? agreedMs : 0)
                 .build();
     }
 
