@@ -3,6 +3,7 @@ package io.hadron.control.node;
 import io.hadron.control.consumer.ConsumerController;
 import io.hadron.control.log.ReplicaLog;
 import io.hadron.control.schedule.ScheduleEvents;
+import io.hadron.control.stream.PartitionTier;
 import io.hadron.control.stream.StreamController;
 import io.hadron.core.cluster.DormancyCommand.Idle;
 import io.hadron.core.cluster.DormancyCommand.MarkDormant;
@@ -51,7 +52,11 @@ final class IdleSearch {
             return null;
         }
         ConsumerController consumers = partitions.consumersOf(log.group());
-        long dueMs = consumers == null ? DormantMark.NEVER : consumers.idleUntilMs();
+        PartitionTier tier = partition.tier();
+        long dueMs =
+                Math.min(
+                        consumers == null ? DormantMark.NEVER : consumers.idleUntilMs(),
+                        tier == null ? DormantMark.NEVER : tier.quietUntilMs());
         if (!mayRest(pair, partition)
                 || !partition.dormancy().isQuiet()
                 || (consumers == null && pair.consumers() != null)

@@ -52,6 +52,9 @@ public interface PartitionTier {
     /** True if nothing is under way that needs a leader. */
     boolean isQuiet();
 
+    /** The time at which deleted packs need a leader again; {@link Long#MAX_VALUE} = never. */
+    long quietUntilMs();
+
     /** The committed row. Only a leader is sure to know the newest one. */
     TierRow row();
 

@@ -26,7 +26,7 @@ public final class TierSweeper {
     /** Each failed round lengthens the pause by one interval, up to this many. */
     private static final int LONGEST_PAUSE = 6;
 
-    /** A waiting sweep looks at the clock after this many intervals. */
+    /** A waiting sweep looks at the clock after at most this many intervals. */
     private static final int WAIT_INTERVALS = 12;
 
     private final TierBucket bucket;
@@ -77,7 +77,6 @@ public final class TierSweeper {
         private boolean closed;
         private int failures;
 
-        /** When the marks need another round. */
         private long wakeMs = Long.MAX_VALUE;
 
         private @Nullable String failure;
@@ -97,7 +96,7 @@ public final class TierSweeper {
         /** Takes the partition's present offsets. Call it on every check. */
         public void advance(long committedFirst, long end) {
             synchronized (TierSweeper.this) {
-                due |= committedFirst > first && identity.exists();
+                due |= committedFirst > first && identity.exists() && !wakesSoon();
                 first = Math.max(first, committedFirst);
                 logEnd = end;
                 if (suspect != null) {
@@ -108,6 +107,12 @@ public final class TierSweeper {
             }
         }
 
+        /** Marks are a step apart, so an earlier round would only cost requests. */
+        private boolean wakesSoon() {
+            long leftMs = wakeMs - clock.millis();
+            return !running && leftMs > 0 && leftMs <= deleteAfterMs / DeletionMarks.STEPS;
+        }
+
         /** Sweeps once more, because an upload may have ended after the last listing. */
         public void again() {
             synchronized (TierSweeper.this) {
@@ -116,10 +121,17 @@ public final class TierSweeper {
             }
         }
 
-        /** Whether no expired pack is left. A dormant partition may lose its leader for good. */
+        /** Whether nothing is to do before {@link #wakeMs()}. */
         public boolean isIdle() {
             synchronized (TierSweeper.this) {
-                return !due && !running && wakeMs == Long.MAX_VALUE;
+                return !due && !running;
+            }
+        }
+
+        /** Returns when waiting packs need a leader again, or {@link Long#MAX_VALUE}. */
+        public long wakeMs() {
+            synchronized (TierSweeper.this) {
+                return wakeMs;
             }
         }
 
@@ -167,7 +179,10 @@ public final class TierSweeper {
             wakeMs = timeMs;
             if (!waiting && timeMs != Long.MAX_VALUE) {
                 waiting = true;
-                timer.accept(intervalMs * WAIT_INTERVALS, this::lookAtClock);
+                long leftMs = timeMs - clock.millis();
+                timer.accept(
+                        Math.clamp(leftMs, intervalMs, intervalMs * WAIT_INTERVALS),
+                        this::lookAtClock);
             }
         }
 

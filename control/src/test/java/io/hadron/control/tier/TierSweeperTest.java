@@ -71,7 +71,8 @@ class TierSweeperTest {
         pass(Duration.ofDays(3));
         restartWithDefaults();
         check(10, 10);
-        assertThat(sweep.isIdle()).isFalse();
+        assertThat(sweep.isIdle()).as("may become dormant").isTrue();
+        assertThat(sweep.wakeMs()).isEqualTo(rig.nowMs + Duration.ofDays(4).toMillis());
 
         rig.bucket.requests.clear();
         pass(Duration.ofDays(4).minusMillis(1));
@@ -80,12 +81,12 @@ class TierSweeperTest {
         assertThat(rig.bucket.files).containsKey(late).doesNotContainKey(early);
         pass(Duration.ofDays(3));
         assertThat(rig.bucket.files).doesNotContainKey(late).hasSize(2);
-        assertThat(sweep.isIdle()).isTrue();
+        assertThat(sweep.wakeMs()).isEqualTo(Long.MAX_VALUE);
         assertThat(rig.timers).isEmpty();
     }
 
     @Test
-    void frequentDeletionsLeaveFewMarksAndAllPacksGo() {
+    void frequentDeletionsCostFewRequestsAndAllPacksGo() {
         restartWithDefaults();
         for (int end = 1; end <= 200; end++) {
             rig.pack(end);
@@ -93,6 +94,7 @@ class TierSweeperTest {
             pass(Duration.ofMinutes(1));
         }
         assertThat(rig.bucket.files).hasSize(202);
+        assertThat(rig.bucket.requests).hasSizeLessThan(50);
         pass(Duration.ofHours(6));
         pass(Duration.ofDays(7));
         assertThat(rig.bucket.files).hasSize(2);

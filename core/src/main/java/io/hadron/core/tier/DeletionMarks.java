@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record DeletionMarks(
         long ripeEnd, @Nullable String added, List<String> outdated, long nextMs) {
     /** A wait has at most this many marks, so a pack may stay longer by this part of it. */
-    private static final int STEPS = 32;
+    public static final int STEPS = 32;
 
     private static final Pattern NAME =
             Pattern.compile(".*/(\\d{1,10})-(\\d{1,18})-([0-8]?\\d{1,18})\\.mark");

@@ -195,6 +195,11 @@ public final class ReplicaTier implements PartitionTier {
     }
 
     @Override
+    public long quietUntilMs() {
+        return term == null ? Long.MAX_VALUE : term.idleUntilMs();
+    }
+
+    @Override
     public TierStatus status() {
         TierRow row = row();
         long first = partition.firstOffset();

@@ -151,6 +151,10 @@ final class TierLeaderTerm {
         return !closing && !hole.exists() && isRowSettled() && sweep.isIdle();
     }
 
+    long idleUntilMs() {
+        return sweep.wakeMs();
+    }
+
     private boolean isRowSettled() {
         return rows.isIdle() && uploads.isIdle() && deletions.isIdle();
     }
