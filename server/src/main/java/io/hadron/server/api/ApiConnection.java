@@ -51,6 +51,11 @@ public final class ApiConnection implements AutoCloseable {
         return checkpoint.caller();
     }
 
+    /** The cluster's time. */
+    public long nowMs() {
+        return api.time().millis();
+    }
+
     public Team team() {
         return team;
     }

@@ -36,7 +36,7 @@ final class ProduceRequests {
     ProduceRequests(PartitionLookup lookup, ProducerBatchChecks checks, TrafficObserver traffic) {
         this.lookup = lookup;
         this.checks = checks;
-        this.oldRecords = new RecordAgeCheck(lookup.metadata());
+        this.oldRecords = new RecordAgeCheck(lookup.metadata(), checks::nowMs);
         this.traffic = traffic;
     }
 

@@ -41,7 +41,7 @@ final class TransactionRequests {
     TransactionRequests(PartitionLookup lookup, ProducerBatchChecks checks) {
         this.lookup = lookup;
         this.checks = checks;
-        this.oldRecords = new RecordAgeCheck(lookup.metadata());
+        this.oldRecords = new RecordAgeCheck(lookup.metadata(), checks::nowMs);
     }
 
     private static final class OpenChannel implements Channels.Source {

@@ -18,6 +18,7 @@ import io.hadron.server.audit.AuditEvent;
 import io.hadron.server.audit.AuditSink;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -38,6 +39,7 @@ public final class AdminTokenWatch {
     private final CommandSender sender;
     private final Supplier<MetadataView> metadata;
     private final AuditSink audit;
+    private final InstantSource time;
     private String lastProblem = "";
     private @Nullable TokenHash lastRegistered;
 
@@ -45,11 +47,13 @@ public final class AdminTokenWatch {
             AdminTokenFiles files,
             CommandSender sender,
             Supplier<MetadataView> metadata,
-            AuditSink audit) {
+            AuditSink audit,
+            InstantSource time) {
         this.files = files;
         this.sender = sender;
         this.metadata = metadata;
         this.audit = audit;
+        this.time = time;
     }
 
     /**
@@ -70,9 +74,9 @@ public final class AdminTokenWatch {
         }
     }
 
-    private static boolean hasAdministrator(AccessView access) {
+    private boolean hasAdministrator(AccessView access) {
         Set<String> inUse = new HashSet<>();
-        long now = System.currentTimeMillis();
+        long now = time.millis();
         access.tokens().stream()
                 .filter(token -> !token.isExpired(now))
                 .forEach(token -> inUse.addAll(token.roles()));
@@ -120,7 +124,7 @@ public final class AdminTokenWatch {
                 new AccessCommand.ReplaceAdminToken(
                         secret.hash(),
                         Identity.NODE.id(),
-                        System.currentTimeMillis(),
+                        time.millis(),
                         secret.verifier());
         if (!(sender.submit(command).toCompletableFuture().join()
                 instanceof SubmitResult.Done(MetadataOutcome outcome))) {

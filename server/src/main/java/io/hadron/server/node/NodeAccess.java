@@ -105,13 +105,15 @@ final class NodeAccess implements PageGuard, AutoCloseable {
 
     /** Registers a waiting admin token before the node serves, and later ones as they come. */
     void watchAdminToken(NodeId self, ControllerLink controller) throws NodeStartException {
+        Api door = Objects.requireNonNull(api);
         AdminTokenFiles files = new AdminTokenFiles(config.node().data());
         AdminTokenWatch watch =
                 new AdminTokenWatch(
                         files,
                         controller,
                         controller::metadata,
-                        Objects.requireNonNull(api).audit());
+                        door.audit(),
+                        door.time());
         try {
             if (required) {
                 watch.offerFirst(controller.metadata(), self);

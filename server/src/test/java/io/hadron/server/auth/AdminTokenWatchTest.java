@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +29,8 @@ class AdminTokenWatchTest {
     private final List<AuditEvent> audit = new ArrayList<>();
     private AdminTokenFiles files;
 
+    private InstantSource time = InstantSource.system();
+
     @BeforeEach
     void makeDirectory(@TempDir Path data) throws IOException {
         Files.createFile(data.resolve("node.properties"));
@@ -34,7 +38,7 @@ class AdminTokenWatchTest {
     }
 
     private AdminTokenWatch startedNode() {
-        return new AdminTokenWatch(files, cluster, () -> cluster.committed, audit::add);
+        return new AdminTokenWatch(files, cluster, () -> cluster.committed, audit::add, time);
     }
 
     private @Nullable TokenInfo find(String token) {
@@ -114,6 +118,11 @@ class AdminTokenWatchTest {
                         1,
                         ScramVerifier.NONE));
         assertThat(find("old")).isNotNull();
+        time = InstantSource.fixed(Instant.ofEpochMilli(1));
+        startedNode().offerFirst(cluster.committed, new NodeId(1));
+        assertThat(files.offered()).as("while it is valid by the cluster's time").doesNotExist();
+
+        time = InstantSource.system();
         startedNode().offerFirst(cluster.committed, new NodeId(1));
         assertThat(files.offered()).exists();
     }

@@ -133,7 +133,7 @@ record GroupCreation(
 
     private StartPosition start(
             GroupConfigs configs, StreamInfo stream, @Nullable GroupInfo oldest) {
-        StartPosition start = configs.start(System.currentTimeMillis());
+        StartPosition start = configs.start(door.nowMs());
         if (oldest != null && !GroupConfigs.isShareGroup(oldest) && !configs.namesStart()) {
             // An offset means nothing in another topic.
             start =

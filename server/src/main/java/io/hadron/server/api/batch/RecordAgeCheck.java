@@ -11,6 +11,7 @@ import io.hadron.server.api.calls.RequestFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,9 +31,11 @@ public final class RecordAgeCheck {
     private static final long GAP_MS = 60_000;
 
     private final Supplier<MetadataView> metadata;
+    private final LongSupplier nowMs;
     private final AtomicLong lastLogged = new AtomicLong();
 
-    public RecordAgeCheck(Supplier<MetadataView> metadata) {
+    public RecordAgeCheck(Supplier<MetadataView> metadata, LongSupplier nowMs) {
+        this.nowMs = nowMs;
         this.metadata = metadata;
     }
 
@@ -59,7 +62,7 @@ public final class RecordAgeCheck {
      */
     private void check(PartitionPlace place, long newestMs, @Nullable ErrorCode refusal)
             throws RequestFailure {
-        long now = System.currentTimeMillis();
+        long now = nowMs.getAsLong();
         if (now - newestMs <= YOUNG_MS) {
             return;
         }

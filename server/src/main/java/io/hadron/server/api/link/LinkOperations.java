@@ -47,7 +47,7 @@ public final class LinkOperations {
 
     private LinkOperations(NodeParts parts) {
         links = new LinkAccess(parts.node(), parts.lookup(), parts.fresh());
-        promotions = new PromotionAnswers(parts.commands(), parts.watch());
+        promotions = new PromotionAnswers(parts.commands(), parts.watch(), parts.api().time());
     }
 
     private static Needs needs(LinkStatusRequest request) {

@@ -15,6 +15,7 @@ import io.hadron.server.api.AuditSubject;
 import io.hadron.server.api.calls.RequestFailure;
 import io.hadron.server.api.calls.ServingWaiter;
 import io.hadron.server.api.schema.ControllerCommands;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,10 +23,12 @@ import java.util.List;
 final class PromotionAnswers {
     private final ControllerCommands commands;
     private final ServingWaiter serving;
+    private final InstantSource time;
 
-    PromotionAnswers(ControllerCommands commands, ServingWaiter serving) {
+    PromotionAnswers(ControllerCommands commands, ServingWaiter serving, InstantSource time) {
         this.commands = commands;
         this.serving = serving;
+        this.time = time;
     }
 
     /** Waits a moment until the new terms serve. */
@@ -36,7 +39,7 @@ final class PromotionAnswers {
         return PromoteResponse.newBuilder().setVersion(applied.version()).build();
     }
 
-    private static MirrorCommand command(PromoteRequest request) throws RequestFailure {
+    private MirrorCommand command(PromoteRequest request) throws RequestFailure {
         try {
             Range.check("streams", request.getStreamsCount(), 1, MetadataCommand.MAX_BATCH);
             Range.check(
@@ -53,7 +56,7 @@ final class PromotionAnswers {
                                 mirror.getEndsList()));
             }
             return new MirrorCommand.Promote(
-                    mirrors, request.getAcceptLoss(), System.currentTimeMillis());
+                    mirrors, request.getAcceptLoss(), time.millis());
         } catch (IllegalArgumentException e) {
             throw new RequestFailure(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
         }
