@@ -71,7 +71,7 @@ public final class PartitionTables {
             copy = CopyTables.load(log, transactions.intents(), state);
             times = CopiedTimes.load(partition, state);
             recall = RecallState.load(state);
-            producers.load(state, machine, transactions, ids, this::follow, clock.millis());
+            producers.load(state, machine, transactions, ids, this::follow, clock);
         } catch (InvariantViolation | IllegalArgumentException | HeapOverfilledException e) {
             log.unreadable(e);
         }

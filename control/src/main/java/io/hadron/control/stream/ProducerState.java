@@ -115,8 +115,8 @@ public final class ProducerState {
             TransactionState transactions,
             @Nullable IdState ids,
             Consumer<BatchView> copy,
-            long nowMs) {
-        restore(machine, state, nowMs);
+            StreamClock clock) {
+        restore(machine, state, clock.millis());
         long applied = applied(state);
         LogBounds bounds = shard.store().bounds(group);
         BatchView view = new BatchView();
@@ -142,7 +142,7 @@ public final class ProducerState {
                 transactions.logged(view.wrap(batch.payload().bytes(), 0));
                 copy.accept(view);
                 if (ids != null) {
-                    ids.logged(view, nowMs);
+                    ids.logged(view, clock.wallMs());
                 }
                 if (whole && !batch.control()) {
                     machine.logged(info(view), batch.baseOffset());

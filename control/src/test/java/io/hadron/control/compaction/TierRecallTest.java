@@ -51,6 +51,16 @@ class TierRecallTest extends TieredTrio {
                 .forEach(node -> assertThat(node.partition.ids().offsetOf(id)).isEqualTo(offset));
     }
 
+    @Test
+    void replayedIdsDoNotAgeByAClockThatWasBehindAtTheStart() {
+        start(outTable(Dedupe.IdKind.TEXT));
+        long offset = client.publish("a");
+        trio.startsBehindMs = Duration.ofDays(40).toMillis();
+        trio.cutPower(List.of(1, 2, 3));
+        pass();
+        assertStored("a", offset);
+    }
+
     @ParameterizedTest
     @EnumSource
     void recordsWaitForTheBucketAcrossACrash(OffsetKind kind) {

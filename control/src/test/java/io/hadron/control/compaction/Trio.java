@@ -102,6 +102,9 @@ public final class Trio {
     long timestampMs = 1_000;
     int level = FeatureLevel.NEWEST;
 
+    /** How far the next processes' steady clocks are behind the cluster's time. */
+    long startsBehindMs;
+
     /** The members and learners of the next term. */
     ReplicaSet members = ALL;
 
@@ -140,7 +143,24 @@ public final class Trio {
             super(store, 1 << 20);
             this.id = new NodeId(id);
             InstantSource time = () -> Instant.ofEpochMilli(nowMs);
-            StreamClock clock = StreamClock.of(time);
+            long behindMs = startsBehindMs;
+            StreamClock clock =
+                    new StreamClock() {
+                        @Override
+                        public Instant instant() {
+                            return Instant.ofEpochMilli(nowMs - behindMs);
+                        }
+
+                        @Override
+                        public long wallAheadMs() {
+                            return behindMs;
+                        }
+
+                        @Override
+                        public long keptFrom(long retentionMs) {
+                            return nowMs - retentionMs;
+                        }
+                    };
             var logs =
                     new LogServices(
                             TestHost.of(this.id, LogSizes.ofHeap(heapBytes), time, () -> level),
