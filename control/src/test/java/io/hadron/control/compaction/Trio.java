@@ -143,24 +143,7 @@ public final class Trio {
             super(store, 1 << 20);
             this.id = new NodeId(id);
             InstantSource time = () -> Instant.ofEpochMilli(nowMs);
-            long behindMs = startsBehindMs;
-            StreamClock clock =
-                    new StreamClock() {
-                        @Override
-                        public Instant instant() {
-                            return Instant.ofEpochMilli(nowMs - behindMs);
-                        }
-
-                        @Override
-                        public long wallAheadMs() {
-                            return behindMs;
-                        }
-
-                        @Override
-                        public long keptFrom(long retentionMs) {
-                            return nowMs - retentionMs;
-                        }
-                    };
+            StreamClock clock = new TrioClock(time, startsBehindMs);
             var logs =
                     new LogServices(
                             TestHost.of(this.id, LogSizes.ofHeap(heapBytes), time, () -> level),
