@@ -67,9 +67,16 @@ public final class StoredTexts {
         return REFUSED_STATE.matcher(missing).lookingAt();
     }
 
-    /** Returns whether a part that a point lacks is records that the cluster could not read. */
+    /** Returns whether a point lacks a part because the cluster could not read it. */
     public static boolean isDamage(String missing) {
-        return missing.startsWith("the damaged offsets ");
+        return missing.startsWith("the damaged ");
+    }
+
+    /** Returns whether a part that a point lacks is a namespace, a state or damaged progress. */
+    public static boolean isWholePart(String missing) {
+        return NAMESPACE.matcher(missing).lookingAt()
+                || isRefusedState(missing)
+                || missing.startsWith("the damaged progress ");
     }
 
     /** Returns the whole namespaces among the parts that a backup's point lacks. */

@@ -55,6 +55,23 @@ class StoredTextsTest {
     }
 
     @Test
+    void theLackedPartsHaveNoReasonsSinceThoseChange() {
+        String progress = Coverage.ofProgress("shop/orders") + " (no copy (here))";
+        var coverage =
+                new Coverage(
+                        20,
+                        0,
+                        0,
+                        List.of(
+                                Coverage.ofNamespace("busy", "no leader"),
+                                progress,
+                                "users and tokens (see --with-access)"));
+        assertThat(coverage.lackedParts())
+                .containsExactly("the namespace busy", "the damaged progress of shop/orders");
+        assertThat(coverage.shortfalls()).containsExactly("the namespaces busy", progress);
+    }
+
+    @Test
     void namespacesThatAPointLacks() {
         assertThat(
                         StoredTexts.namespaces(

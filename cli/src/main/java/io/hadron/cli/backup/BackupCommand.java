@@ -85,7 +85,7 @@ public final class BackupCommand {
                     + Plural.of(points, "point")
                     + ", "
                     + Figures.size(result.bytes())
-                    + (result.ok() ? ": all files are intact." : ".")
+                    + (result.problems().isEmpty() ? ": all files are intact." : ".")
                     + (result.incomplete() == 0
                             ? "\n"
                             : " Incomplete: " + Plural.of(result.incomplete(), "point") + ".\n");

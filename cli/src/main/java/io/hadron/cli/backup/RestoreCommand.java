@@ -117,6 +117,12 @@ final class RestoreCommand extends CliCommand {
                     BackupCommand.sayLocalState(session);
                 }
                 session.output().object(report, RestoreCommand::text);
+                if (!report.lacked().isEmpty() && !acceptLoss) {
+                    throw OperationFailure.failed(
+                            "the point is restored, but without "
+                                    + String.join(", and ", report.lacked()),
+                            "before you start consumers, look for an earlier point that has it: hadron backup list");
+                }
             }
         }
         return ExitCode.OK;

@@ -338,6 +338,10 @@ public final class ConsumerController implements LogListener, PartitionListener 
 
     /** Takes a {@link LetterHold}. The commit first brings the letters of earlier terms. */
     public void holdLetters(long holder, Reply<Long> reply) {
+        if (gaveUp() != null) {
+            reply.answer(log.term()); // such groups send no letters, and must not end the backup
+            return;
+        }
         afterCommit(
                 log.term(),
                 Reply.<Long>of(
@@ -347,6 +351,8 @@ public final class ConsumerController implements LogListener, PartitionListener 
     public void releaseLetters(long holder, Reply<Long> reply) {
         if (isLeading()) {
             groups.deadLetters.hold.release(holder, reply);
+        } else if (gaveUp() != null) {
+            reply.answer(log.term());
         } else {
             reply.fail(notLeading());
         }

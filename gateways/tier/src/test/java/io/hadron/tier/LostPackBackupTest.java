@@ -107,6 +107,9 @@ class LostPackBackupTest {
         Files.write(packs.get(lost), pack);
         patiently().until(() -> backUp(false).isEmpty());
         assertThat(points()).doesNotContain(1L);
+        try (var store = new DirectoryStore(folder)) {
+            assertThat(Inspection.verify(store, null, _ -> {}).failure()).isNull();
+        }
         assertThat(restore("clicks", "whole")).noneMatch(line -> line.contains("lacks"));
         assertThat(site.read("whole", 3)).isEqualTo(all);
     }

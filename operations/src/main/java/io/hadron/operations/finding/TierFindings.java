@@ -100,7 +100,7 @@ final class TierFindings {
                                     .at(object, subject + " is damaged in " + cause + ".")
                                     .criticalIf(true)
                                     .advise(
-                                            "Put the file back, from a copy or an older version in the bucket. Consumers, mirrors and backups stop at its offsets until then. If it is lost, hadron tier accept-loss lets them pass it.",
+                                            "Put the file back, from a copy or an older version in the bucket. Until then consumers and mirrors stop at its offsets, and full backups lack them. If it is lost, hadron tier accept-loss lets them pass it.",
                                             "hadron tier verify " + first.stream());
                     case "conflict" ->
                             Kind.TIER_CONFLICT

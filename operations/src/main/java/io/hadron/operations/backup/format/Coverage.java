@@ -33,6 +33,19 @@ public record Coverage(int featureLevel, long instances, long heldMs, List<Strin
         return "the namespace " + name + " (" + why + ")";
     }
 
+    /** Returns the start of the text in {@code missing} for a stream's damaged consumer log. */
+    public static String ofProgress(String stream) {
+        return "the damaged progress of " + stream;
+    }
+
+    /** Returns the namespaces, states and progress that the point lacks, without the reasons. */
+    public List<String> lackedParts() {
+        return missing.stream()
+                .filter(StoredTexts::isWholePart)
+                .map(part -> part.split(" \\(", 2)[0])
+                .toList();
+    }
+
     /** Returns the namespaces that were left out so that the others could be saved. */
     public List<String> lackedNamespaces() {
         return StoredTexts.namespaces(missing);
@@ -52,6 +65,11 @@ public record Coverage(int featureLevel, long instances, long heldMs, List<Strin
 
     public int format() {
         return formatAt(featureLevel);
+    }
+
+    /** Older commands would take damage for a deletion, and let its last copy expire. */
+    int manifestFormat() {
+        return missing.stream().anyMatch(StoredTexts::isDamage) ? 3 : format();
     }
 
     ObjectNode addTo(ObjectNode json) {

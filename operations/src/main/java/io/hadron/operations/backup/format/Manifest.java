@@ -59,7 +59,7 @@ public record Manifest(
                 full(),
                 bytes(),
                 streams,
-                coverage.format(),
+                coverage.manifestFormat(),
                 coverage.featureLevel(),
                 coverage.instances(),
                 coverage.heldMs(),

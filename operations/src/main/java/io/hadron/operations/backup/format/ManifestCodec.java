@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * The bytes of a manifest: one JSON object whose last field is the checksum of the bytes before it.
  */
 final class ManifestCodec {
-    static final int FORMAT = 2;
+    static final int FORMAT = 3;
     static final int MAX_PACKS = 100_000;
     static final int MAX_BYTES = 20 << 20;
 
@@ -38,7 +38,7 @@ final class ManifestCodec {
             Coverage coverage) {
         ObjectNode root =
                 Json.object()
-                        .put("format", coverage.format())
+                        .put("format", coverage.manifestFormat())
                         .put("cluster", lineage.cluster())
                         .put("chain", lineage.chain())
                         .put("point", lineage.point())
@@ -103,7 +103,7 @@ final class ManifestCodec {
             Fields.require(text.endsWith(trailer(sha256)), "its checksum is wrong");
             JsonNode root = Fields.parse(text, 10 * MAX_PACKS + 1_000);
             Coverage coverage = Coverage.of(root);
-            Fields.number(root, "format", coverage.format(), coverage.format());
+            Fields.number(root, "format", coverage.manifestFormat(), coverage.manifestFormat());
             Manifest.Lineage lineage = lineage(root);
             Fields.require(
                     file.equals(FileName.manifest(lineage.chain(), lineage.point())),

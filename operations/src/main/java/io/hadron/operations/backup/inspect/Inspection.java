@@ -66,13 +66,26 @@ public final class Inspection {
             chosen = at == null ? chosen.withoutDeleted(say) : chosen;
             chosen.endDamagedChain(say);
             List<VerifyResult.Damage> problems = chosen.problems();
-            return chosen.report(
-                    new VerifyResult(
-                            problems.isEmpty(),
-                            chosen.manifests().count(),
-                            chosen.bytes(),
-                            problems,
-                            chosen.incomplete().count()));
+            // A restore takes the newest point, and nobody can mend the older ones.
+            List<String> lacked =
+                    chosen.manifests()
+                            .max(Comparator.comparingLong(Manifest::point))
+                            .map(newest -> newest.coverage().shortfalls())
+                            .orElse(List.of());
+            Report<VerifyResult> report =
+                    chosen.report(
+                            new VerifyResult(
+                                    problems.isEmpty() && lacked.isEmpty(),
+                                    chosen.manifests().count(),
+                                    chosen.bytes(),
+                                    problems,
+                                    chosen.incomplete().count()));
+            return lacked.isEmpty() || !problems.isEmpty()
+                    ? report
+                    : report.withFailure(
+                            OperationFailure.failed(
+                                    "the last point lacks " + String.join(", and ", lacked),
+                                    "mend the cause in the cluster, and run the backup again"));
         }
     }
 

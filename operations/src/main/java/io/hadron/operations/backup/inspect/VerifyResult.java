@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of checking a backup.
  *
- * @param ok whether all files are intact
+ * @param ok whether all files are intact, and the last checked point is complete
  * @param points the number of checked points
  * @param bytes their size
  * @param problems the bad files

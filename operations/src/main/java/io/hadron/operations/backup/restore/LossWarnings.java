@@ -2,6 +2,7 @@ package io.hadron.operations.backup.restore;
 
 import io.hadron.core.text.Plural;
 import io.hadron.operations.backup.format.BadFile;
+import io.hadron.operations.backup.format.Coverage;
 import io.hadron.operations.backup.format.LostRanges;
 import io.hadron.operations.backup.format.PartitionKey;
 import io.hadron.operations.backup.format.SavedPartition;
@@ -31,7 +32,24 @@ final class LossWarnings {
                 .toList();
     }
 
-    /** Names the offsets that the run could not read, and those that {@code --accept-loss} passes. */
+    /** Returns the wanted parts that the point's run could not save. */
+    static List<String> shortfalls(
+            Coverage coverage, RestoreOptions options, List<SavedStream> streams) {
+        if (options.streams().isEmpty()) {
+            return coverage.shortfalls();
+        }
+        List<String> parts = new ArrayList<>();
+        for (SavedStream stream : streams) {
+            stream.damage().ifPresent(parts::add);
+            String progress = Coverage.ofProgress(stream.name());
+            if (options.as() == null && coverage.lackedParts().contains(progress)) {
+                parts.add(progress);
+            }
+        }
+        return parts;
+    }
+
+    /** Names the files and offsets that {@code --accept-loss} passes. */
     static List<String> damaged(LostRanges lost, List<SavedStream> streams) {
         List<String> warnings = new ArrayList<>();
         for (BadFile file : lost.files()) {
@@ -40,7 +58,6 @@ final class LossWarnings {
                             + ". Its records are lost, including those of transactions that were open at the point before it");
         }
         for (SavedStream stream : streams) {
-            stream.damage().ifPresent(part -> warnings.add("the point lacks " + part));
             for (int index = 0; index < stream.partitions().size(); index++) {
                 NavigableMap<Long, Long> ranges = lost.of(new PartitionKey(stream.id(), index));
                 if (!ranges.isEmpty()) {

@@ -111,9 +111,12 @@ public final class Restore {
                             states(drafts, SavedPipelines::heapBytes),
                             pipelines.largestBytes(drafts));
         }
+        List<SavedStream> saved = savedStreams(drafts);
+        List<String> lacked = LossWarnings.shortfalls(point.manifest().coverage(), options, saved);
         if (options.streams().isEmpty()) {
             point.manifest().coverage().missing().forEach(part -> warn("the point lacks " + part));
         } else {
+            lacked.forEach(part -> warn("the point lacks " + part));
             LossWarnings.unsaved(drafts).forEach(this::warn);
         }
         AttachmentReader pages = checkAttachments(catalog, drafts);
@@ -124,7 +127,6 @@ public final class Restore {
                         options.streams().isEmpty()
                                 ? chain.stream().mapToLong(Manifest::bytes).sum()
                                 : -1);
-        List<SavedStream> saved = savedStreams(drafts);
         PointReader records =
                 options.acceptLoss()
                         ? PointReader.salvage(catalog, chain, saved, lost, expiry, checked)
@@ -176,7 +178,7 @@ public final class Restore {
             warn(
                     "the restore brings roles, but no users and tokens. Create them with hadron user create and hadron token create");
         }
-        return result(drafts, records.bytes());
+        return result(drafts, records.bytes(), lacked);
     }
 
     private AttachmentReader checkAttachments(Catalog catalog, List<Draft> drafts) {
@@ -418,13 +420,14 @@ public final class Restore {
         }
     }
 
-    private RestoreResult result(List<Draft> drafts, long bytes) {
+    private RestoreResult result(List<Draft> drafts, long bytes, List<String> lacked) {
         long streams = drafts.stream().filter(draft -> draft.is("Stream")).count();
         long instances = pipelines.of(drafts).stream().mapToLong(SavedPipelines::open).sum();
         return new RestoreResult(
                 point.manifest().row().withFigures(bytes, streams, instances),
                 drafts.stream().map(draft -> draft.ref().toString()).toList(),
                 List.copyOf(access.revived()),
-                List.copyOf(warnings));
+                List.copyOf(warnings),
+                lacked);
     }
 }

@@ -11,9 +11,11 @@ import java.util.List;
  * @param objects the restored objects
  * @param revived the users and tokens that work again
  * @param warnings what the operator must check
+ * @param lacked the wanted parts that the point's run could not save
  */
 public record RestoreResult(
         @JsonUnwrapped BackupPoint restored,
         List<String> objects,
         List<String> revived,
-        List<String> warnings) {}
+        List<String> warnings,
+        List<String> lacked) {}

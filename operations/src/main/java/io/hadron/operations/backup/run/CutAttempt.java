@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,11 +86,13 @@ final class CutAttempt {
 
     /** Describes the point that this attempt has made. */
     Coverage coverage(Contents contents) {
+        List<String> leftOut =
+                Stream.concat(source.choice().lacking().stream(), progress.lacking()).toList();
         return new Coverage(
                 survey.featureLevel(),
                 states.openInstances(),
                 heldMs,
-                new Omissions(survey, contents, source.choice().lacking())
+                new Omissions(survey, contents, leftOut)
                         .find(
                                 states.lacking(),
                                 states.callees(),

@@ -28,9 +28,9 @@ final class EarlierPoints {
     private static final int SAMPLE_BYTES = 4 << 20;
 
     private record Ends(Chain chain, Manifest first, Manifest last) {
-        boolean has(String namespace) {
-            return !first.coverage().lackedNamespaces().contains(namespace)
-                    || !last.coverage().lackedNamespaces().contains(namespace);
+        boolean has(String part) {
+            return !first.coverage().lackedParts().contains(part)
+                    || !last.coverage().lackedParts().contains(part);
         }
     }
 
@@ -187,7 +187,10 @@ final class EarlierPoints {
         if (expired > 0
                 && !catalog.isMarkedDamaged(chains.getLast().chain())
                 && badFilesOfNewest().isEmpty()) {
-            delete(expired, catalog.open(chains.getLast().last()));
+            SavedPoint newest = newest();
+            if (newest != null) {
+                delete(expired, newest);
+            }
         }
     }
 
@@ -234,12 +237,12 @@ final class EarlierPoints {
         }
     }
 
-    /** Spares the last chains with the namespaces and damaged records that the newest point lacks. */
+    /** Spares the last chains with the parts and damaged records that the newest point lacks. */
     private void delete(int oldest, SavedPoint newest) {
         List<Ends> expired = new ArrayList<>(chains.subList(0, oldest));
-        for (String namespace : newest.manifest().coverage().lackedNamespaces()) {
+        for (String part : newest.manifest().coverage().lackedParts()) {
             chains.reversed().stream()
-                    .filter(ends -> ends.has(namespace))
+                    .filter(ends -> ends.has(part))
                     .findFirst()
                     .ifPresent(expired::remove);
         }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +40,8 @@ final class PointProgress {
     /** The unfinished offsets of a pipeline stand in for a state that the caller may not read. */
     private final @Nullable Supplier<ProgressReading> standIns;
 
-    private final Map<Long, String> namespaces = new HashMap<>();
+    private final Map<Long, String> streamNames = new HashMap<>();
+    private final Map<String, String> damaged = new TreeMap<>();
     private List<ProgressRow> rows = List.of();
     private List<String> warnings = List.of();
 
@@ -48,7 +50,7 @@ final class PointProgress {
         this.states = states;
         this.survey = survey;
         for (ChosenStream stream : survey.streams()) {
-            namespaces.put(stream.id(), stream.name().substring(0, stream.name().indexOf('/')));
+            streamNames.put(stream.id(), stream.name());
         }
         ProgressCalls calls = ClientTools.of(call.admin()).progress();
         List<String> streams = survey.streams().stream().map(ChosenStream::name).toList();
@@ -84,18 +86,23 @@ final class PointProgress {
         return Stream.concat(reading.answers().stream(), more.answers().stream()).toList();
     }
 
-    /** A damaged consumer log must not end the backups of other teams. */
+    /** A damaged consumer log costs the point only its progress. */
     private ProgressReading complete(ProgressReading reading) {
         for (ProgressReading.Unread unread : reading.problems()) {
-            String namespace = namespaces.get(unread.stream());
+            String stream = streamNames.get(unread.stream());
             HadronException cause = unread.cause();
-            if (namespace != null && cause.code() == ErrorCode.STORAGE_DAMAGED) {
-                throw Culprits.blame(
-                        namespace,
-                        OperationFailure.failed(cause.fault().message(), cause.advice()));
+            if (stream == null || cause.code() != ErrorCode.STORAGE_DAMAGED) {
+                throw cause;
             }
+            damaged.putIfAbsent(stream, cause.fault().message());
         }
-        return reading.complete();
+        return reading;
+    }
+
+    /** Returns a text for each stream whose progress is damaged. */
+    Stream<String> lacking() {
+        return damaged.entrySet().stream()
+                .map(each -> Coverage.ofProgress(each.getKey()) + " (" + each.getValue() + ")");
     }
 
     List<String> warnings() {
@@ -159,9 +166,8 @@ final class PointProgress {
                     case SCHEDULE -> Kind.SCHEDULE;
                     case GROUP, KAFKA_GROUP -> Kind.GROUP;
                 };
-        return Owned.ownerOrSelf(
-                new ObjectRef(
-                        kind, Objects.requireNonNull(namespaces.get(row.stream())), row.name()));
+        String stream = Objects.requireNonNull(streamNames.get(row.stream()));
+        return Owned.ownerOrSelf(new ObjectRef(kind, Culprits.namespaceOf(stream), row.name()));
     }
 
     private static ObjectRef ref(ObjectInfo document) {

@@ -144,8 +144,8 @@ class DamagedBackupTest {
                     FailureKind.FAILED,
                     copy -> copy.files.put(file, ManifestCodec.seal(bad)));
         }
-        store.files.put(file, "{\"format\":3, anything".getBytes(StandardCharsets.UTF_8));
-        assertThat(verify(store).failure()).hasMessageContaining(file + " has the newer format 3");
+        store.files.put(file, "{\"format\":4, anything".getBytes(StandardCharsets.UTF_8));
+        assertThat(verify(store).failure()).hasMessageContaining(file + " has the newer format 4");
     }
 
     @Test

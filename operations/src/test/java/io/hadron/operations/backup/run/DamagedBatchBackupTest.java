@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Event;
 import io.hadron.operations.backup.format.Manifest;
+import io.hadron.operations.backup.inspect.Inspection;
+import io.hadron.operations.backup.restore.Restore;
+import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.server.fixture.InProcessNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -40,8 +44,19 @@ class DamagedBatchBackupTest {
                         .asString()
                         .contains("the damaged offsets " + offset + " of default/orders/0");
                 assertThat(rig.keys(point)).containsExactly("before", "after");
+                assertThat(point.row().format()).as("which 1.2 refuses").isEqualTo(3);
             }
             assertThat(rig.said).noneMatch(line -> line.contains("lost to retention"));
+            var verified = Inspection.verify(rig.store, null, _ -> {});
+            assertThat(verified.json().ok()).isFalse();
+            assertThat(verified.failure()).hasMessageContaining("the damaged offsets " + offset);
+
+            var copy =
+                    new RestoreOptions(null, List.of("default/orders"), "default/copy", null, false);
+            assertThat(Restore.run(rig, rig.store, copy).lacked())
+                    .singleElement()
+                    .asString()
+                    .contains("the damaged offsets " + offset);
         }
     }
 }
