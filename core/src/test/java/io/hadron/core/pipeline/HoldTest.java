@@ -141,7 +141,19 @@ class HoldTest {
     }
 
     @Test
-    void aMissedDelayedCancellationParksTheWait() {
+    void aTimeoutCancelsAParkedInstanceFromAfterTheResume() {
+        timeout(HALF_MS);
+        hold(LONG_MS);
+        rig.tick(1);
+        rig.trigger(1);
+        rig.send(1, "approved", 0);
+        rig.reject(rig.task("ship"));
+        rig.reject(rig.task("refund"));
+        rig.pass(HALF_MS);
+        assertThat(rig.view().instance(0).isCancelling()).isTrue();
+    }
+
+    private void expireAfter(long ms) {
         PipelineSpec old = rig.view().graph().spec();
         rig.define(
                 new PipelineSpec(
@@ -156,10 +168,25 @@ class HoldTest {
                         false,
                         new EventRules(List.of("expired"), null, null)));
         rig.trigger(1);
-        rig.send(1, "expired", rig.now + HALF_MS);
+        rig.send(1, "expired", rig.now + ms);
+    }
+
+    @Test
+    void aMissedDelayedCancellationParksTheWait() {
+        expireAfter(HALF_MS);
         hold(HALF_MS + 1);
         rig.pass(0);
         rig.expect(0, PARKED);
+    }
+
+    @Test
+    void aLaterDelayedCancellationLeavesAParkedInstanceToTheOperator() {
+        expireAfter(2 * LONG_MS);
+        hold(LONG_MS);
+        rig.pass(0);
+        rig.pass(2 * LONG_MS);
+        rig.expect(0, PARKED);
+        assertThat(rig.view().waits().nextEndMs()).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test

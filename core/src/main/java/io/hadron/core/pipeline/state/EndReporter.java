@@ -53,7 +53,7 @@ record EndReporter(PartitionPipeline pipeline) {
         }
     }
 
-    private static CallVerdict openState(PipelineInstance instance) {
+    static CallVerdict openState(PipelineInstance instance) {
         if (instance.isParked(OptionalInt.empty())) {
             return CallVerdict.PARKED;
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * stored format.
  */
 final class InstanceContext {
-    /** The {@link #begunMs} of an instance that has missed a time limit during a hold. */
+    /** The {@link #begunMs} of an instance that a timer has not cancelled because of a hold. */
     static final long OVERDUE = Long.MAX_VALUE / 2;
 
     private static final int HEAP_BYTES = 120;

@@ -36,7 +36,12 @@ public final class PipelineClock {
 
     /** Tells whether a wall time has passed before the end of the hold. */
     boolean hasMissed(long wallMs) {
-        return wallMs <= heldToMs;
+        return heldToMs > 0 && wallMs <= heldToMs;
+    }
+
+    /** Tells whether a hold has ended at or after a time of the machine. */
+    boolean wasHeldAfter(long atMs) {
+        return heldToMs > 0 && atMs <= sinceMs;
     }
 
     /** Returns the time from which something ages. What has passed a hold ages from its end. */

@@ -29,8 +29,8 @@ public final class WaitApplier {
     private static final String MISSED_EVENT =
             "its time passed during a restore or promotion, which may have lost its event";
     private static final String MISSED_CANCELLATION =
-            "a timeout or delayed cancellation that passed during a restore or promotion";
-    private static final String OVERDUE = "the instance has missed " + MISSED_CANCELLATION;
+            "a timeout or delayed cancellation after a restore or promotion";
+    private static final String OVERDUE = "the instance has ignored " + MISSED_CANCELLATION;
 
     /** See {@link PipelineEntry.ClockSet}. */
     long wallAheadMs;
@@ -302,7 +302,7 @@ public final class WaitApplier {
                 entry.dueMs());
         if (hasMissedCancellation(instance)) {
             EventMailbox mailbox = instance.requireFlow().mailbox;
-            if (mailbox != null && pipeline.clock.hasMissed(mailbox.cancelAtMs)) {
+            if (mailbox != null && mailbox.cancelAtMs <= instance.requireFlow().wakeMs) {
                 mailbox.cancelAtMs = WorkflowState.NEVER;
             }
             instance.requireFlow().openContext().begunMs = InstanceContext.OVERDUE;
@@ -315,17 +315,24 @@ public final class WaitApplier {
     }
 
     /**
-     * Tells whether the next timer of an instance would cancel it, and has passed during a hold.
-     * The instance may have ended in time in the cluster that was lost.
+     * Tells whether the next timer would cancel an instance that may have ended in time in the lost
+     * cluster. Such a timer has passed during a hold, or would take the decision about a parked
+     * stage or child from the operator.
      */
     public boolean hasMissedCancellation(PipelineInstance instance) {
         WorkflowState flow = instance.requireFlow();
-        if (!pipeline.clock.hasMissed(flow.wakeMs) || flow.cancelling) {
+        boolean missed = pipeline.clock.hasMissed(flow.wakeMs);
+        if (flow.cancelling || !(missed || pipeline.clock.wasHeldAfter(instance.startedMs))) {
             return false;
         }
         EventMailbox mailbox = PackedInstance.mailbox(instance);
-        return instance.deadlineMs() <= flow.wakeMs
-                || (mailbox != null && mailbox.cancelAtMs <= flow.wakeMs);
+        boolean cancels =
+                instance.deadlineMs() <= flow.wakeMs
+                        || (mailbox != null && mailbox.cancelAtMs <= flow.wakeMs);
+        return cancels
+                && (missed
+                        || EndReporter.openState(PackedInstance.readable(instance))
+                                .needsOperator());
     }
 
     private static boolean parksWaits(PipelineInstance instance) {
@@ -351,10 +358,6 @@ public final class WaitApplier {
     private void applyLimit(StageRun run, long wallMs, long atMs) {
         boolean due = run.dueMs > 0 && run.dueMs <= wallMs;
         if (due && run.spec().awaitsEvent() && pipeline.clock.hasMissed(run.dueMs)) {
-            // Otherwise the pipeline's timeout would take the decision from the operator.
-            if (run.instance.deadlineMs() != WorkflowState.NEVER) {
-                run.instance.requireFlow().openContext().begunMs = InstanceContext.OVERDUE;
-            }
             park(run, atMs, MISSED_EVENT);
         } else if (parksWaits(run.instance)) {
             park(run, atMs, OVERDUE);

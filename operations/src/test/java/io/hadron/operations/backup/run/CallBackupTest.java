@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Message;
 import io.hadron.client.StageOutcome;
+import io.hadron.client.admin.InstanceFilter;
+import io.hadron.client.admin.PipelineAdmin;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.format.SavedStream;
 import io.hadron.operations.backup.restore.RestoreOptions;
 import io.hadron.operations.backup.restore.RestoreResult;
 import io.hadron.testkit.LocalHadron;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -103,6 +106,30 @@ class CallBackupTest extends TwoSites {
         assertThat(restore(point, "parcels").restored().instances()).isEqualTo(2);
         print(fresh);
         assertThat(children(fresh)).isOne();
+    }
+
+    @Test
+    void theTimeoutOfACallerLeavesAChildWithAMissedWaitToTheOperator() throws Exception {
+        old.applyYaml(
+                CHILD.replace("unique: key", "triggers: [never]")
+                                .replace("print", "approval, await: {types: [ok], timeout: 1h}")
+                        + "---\n"
+                        + PARENT.replace("input: orders", "input: orders, timeout: 1d"));
+        call();
+        fresh.advance(Duration.ofHours(2));
+        restore(source.point(), "orders");
+        PipelineAdmin pipelines = fresh.admin().pipelines();
+        await().atMost(WAIT).until(() -> pipelines.describe("c").instances().parked() == 1);
+        String caller = pipelines.instances("p", InstanceFilter.ALL).getFirst().id();
+
+        fresh.advance(Duration.ofDays(1));
+
+        await().atMost(WAIT)
+                .untilAsserted(() ->
+                        assertThat(pipelines.instance("p", caller).timeline())
+                                .anyMatch(step -> step.kind().equals("IGNORED")));
+        assertThat(pipelines.instance("p", caller).state()).isEqualTo("WAITING");
+        assertThat(pipelines.describe("c").instances().parked()).isOne();
     }
 
     @Test
