@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hadron.core.tier.PackName;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
@@ -44,6 +45,27 @@ class TierCleanupTest {
                                 .doesNotContainAnyElementsOf(expired)
                                 .doesNotContain(orphan));
         stream.expectFrom(1);
+    }
+
+    @Test
+    void deletedPacksLeaveAfterTheirTimeAndNoSooner() {
+        try (var patient = new TieredCluster(1, "tier.deleteAfter=3s")) {
+            PackedStream stream = new PackedStream(patient, "waiting").tiered().publish().moved();
+            List<Path> deleted = stream.packs();
+            stream.publish().moved();
+            long trimNanos = System.nanoTime();
+            stream.trimBefore(1);
+            until(() -> deleted.stream().noneMatch(Files::exists));
+            assertThat(Duration.ofNanos(System.nanoTime() - trimNanos))
+                    .isGreaterThan(Duration.ofSeconds(2));
+            stream.expectFrom(1);
+
+            long deleteNanos = System.nanoTime();
+            stream.delete();
+            until(() -> stream.packs().isEmpty());
+            assertThat(Duration.ofNanos(System.nanoTime() - deleteNanos))
+                    .isGreaterThan(Duration.ofSeconds(2));
+        }
     }
 
     @Test
