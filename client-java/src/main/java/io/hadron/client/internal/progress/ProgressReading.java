@@ -47,12 +47,4 @@ public record ProgressReading(
                 .map(Gap::warning)
                 .toList();
     }
-
-    /** Returns this reading, or throws its first problem. */
-    public ProgressReading complete() {
-        if (!problems.isEmpty()) {
-            throw problems.get(0).cause();
-        }
-        return this;
-    }
 }
