@@ -33,7 +33,11 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -41,9 +45,16 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The cluster controller on Apache Ratis. */
 public final class RatisController implements ClusterController, MachineEvents {
+    private static final Logger LOG = LoggerFactory.getLogger(RatisController.class);
+
+    /** Half of the time that the packaged service has for its stop. */
+    private static final long CLOSE_SECONDS = 15;
+
     private final ControllerConfig config;
     private final ControllerDirectory directory;
     private final MetadataStore store;
@@ -214,6 +225,11 @@ public final class RatisController implements ClusterController, MachineEvents {
                 members.getPeersList().stream()
                         .anyMatch(peer -> peer.getId().toStringUtf8().equals(self));
         elections.seated(voter);
+        try {
+            directory.copyMembers();
+        } catch (IOException e) {
+            throw new UncheckedIOException("copying the controller's members", e);
+        }
     }
 
     @Override
@@ -342,6 +358,24 @@ public final class RatisController implements ClusterController, MachineEvents {
         membership.close();
         requester.close();
         installer.close();
+        // Ratis waits for its threads without a limit. Giving up is as safe as a kill.
+        Executor thread = work -> Thread.ofPlatform().daemon().name("crc-close").start(work);
+        try {
+            CompletableFuture.runAsync(this::closeRaftAndStore, thread)
+                    .orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
+                    .join();
+        } catch (CompletionException e) {
+            if (!(e.getCause() instanceof TimeoutException)) {
+                throw e.getCause() instanceof RuntimeException failure ? failure : e;
+            }
+            LOG.warn(
+                    "the cluster controller has not closed within {} s; the stop goes on, and no"
+                            + " confirmed change is lost",
+                    CLOSE_SECONDS);
+        }
+    }
+
+    private void closeRaftAndStore() {
         try {
             raft.close();
         } catch (IOException e) {

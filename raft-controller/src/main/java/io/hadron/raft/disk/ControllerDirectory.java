@@ -7,7 +7,6 @@ import io.hadron.raft.ControllerStartException;
 import io.hadron.raft.ControllerStartException.Reason;
 import io.hadron.raft.peer.Peers;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -95,10 +94,12 @@ public final class ControllerDirectory {
         new MetaFiles(current()).check();
     }
 
-    /** Repairs what a power cut has left. Only after {@link #checkLog}. */
+    /** Repairs what a power cut or a full disk has left. Only after {@link #checkLog}. */
     public void mend(TermIndex applied) throws IOException {
         TornEntry.cutOff(current(), applied.getIndex());
-        new MetaFiles(current()).mend(Peers.id(identity.node()));
+        MetaFiles meta = new MetaFiles(current());
+        meta.mendTerm(Peers.id(identity.node()));
+        meta.mendMembers();
         // Ratis takes all entries for synced, also those that a killed process has only written.
         List<Path> segments = new LogFiles(current()).segments();
         if (!segments.isEmpty()) {
@@ -113,6 +114,11 @@ public final class ControllerDirectory {
      */
     public void storeVote(long term, RaftPeerId votedFor) throws IOException {
         new MetaFiles(current()).storeVote(term, votedFor);
+    }
+
+    /** Keeps the members that Ratis has just stored, in case its next write fails. */
+    public synchronized void copyMembers() throws IOException {
+        new MetaFiles(current()).copyMembers();
     }
 
     /** Starts Ratis, which must not see backups of its files. */
@@ -186,19 +192,14 @@ public final class ControllerDirectory {
 
     /** Whether this node was the only voter when the members were last written. */
     public boolean isAlone() throws IOException {
-        Path file = current().resolve("raft-meta.conf");
-        if (!Files.exists(file)) {
+        LogEntryProto members = new MetaFiles(current()).members();
+        if (members == null) {
             return isForming();
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            RaftConfigurationProto conf = LogEntryProto.parseFrom(in).getConfigurationEntry();
-            return conf.getPeersCount() == 1
-                    && conf.getOldPeersCount() == 0
-                    && conf.getPeers(0)
-                            .getId()
-                            .toStringUtf8()
-                            .equals(Peers.id(identity.node()).toString());
-        }
+        RaftConfigurationProto conf = members.getConfigurationEntry();
+        return conf.getPeersCount() == 1
+                && conf.getOldPeersCount() == 0
+                && conf.getPeers(0).getId().equals(Peers.id(identity.node()).toByteString());
     }
 
     private void create(ControllerConfig.Mode mode) throws IOException, ControllerStartException {

@@ -209,6 +209,35 @@ class ControllerFaultTest {
     }
 
     @Test
+    void aStopEndsAlthoughAThreadOfRatisHangs() throws Exception {
+        try (ControllerCluster cluster = ControllerCluster.of(dir, ControllerCluster.QUICK, 1, 0)) {
+            CompletableFuture<Void> hangs = new CompletableFuture<>();
+            CompletableFuture<Void> mayApply = new CompletableFuture<>();
+            ControllerCluster.Node node = cluster.node(1);
+            node.applying =
+                    () -> {
+                        hangs.complete(null);
+                        mayApply.join();
+                    };
+            try {
+                var _ = cluster.controller(1).submit(Wishes.apply("r", Wishes.stream("s", 1)));
+                hangs.get();
+                cluster.stop(1);
+            } finally {
+                mayApply.complete(null);
+            }
+
+            await(
+                    "the late close",
+                    () ->
+                            Thread.getAllStackTraces().keySet().stream()
+                                    .noneMatch(thread -> thread.getName().equals("crc-close")));
+            assertThat(node.fatal).isEmpty();
+            assertThat(cluster.start(1, Mode.RESTART).controller.current().streams()).hasSize(1);
+        }
+    }
+
+    @Test
     void aLeaderThatWorksLongOnAnEntryStays() throws Exception {
         Logger logger = (Logger) LoggerFactory.getLogger(LeaderWatch.class);
         Level before = logger.getLevel();
