@@ -99,12 +99,17 @@ public final class RaftHost implements Closeable {
     public void start(TermIndex opened) throws IOException, ControllerStartException {
         checkPort();
         RaftServer.Division division = view.division();
-        // The lock keeps the node from voting until its votes are stored safely.
+        // The lock holds back votes and entries until the node is prepared and its log is checked.
         synchronized (division) {
             directory.load(server);
             LogInside.useVoteFile(
                     division.getRaftLog(), new VoteFile(division, inside(), directory));
+            takeRole(division, opened);
+            checkLog(opened);
         }
+    }
+
+    private void takeRole(RaftServer.Division division, TermIndex opened) {
         if (division.getInfo().isListener()) {
             inside().pauseElections(true);
             inside().leaveListenerRole();
@@ -114,7 +119,6 @@ public final class RaftHost implements Closeable {
             inside().pauseElections(change > opened.getIndex());
             inside().beginVoting();
         }
-        checkLog(opened);
     }
 
     /** Checks that the port is free. Ratis would log three stack traces instead. */
