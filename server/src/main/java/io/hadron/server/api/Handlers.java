@@ -113,7 +113,7 @@ final class Handlers {
                         new PartitionAnswers(
                                 () -> metadata.get().without(node.cluster().missing()), partitions),
                         groups,
-                        sight.time());
+                        sight);
         this.schedules = new ScheduleAnswers(node, metadata, partitions, virtualThreads);
         this.changes =
                 new ChangeAnswers(

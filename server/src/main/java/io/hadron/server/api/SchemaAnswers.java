@@ -50,7 +50,7 @@ import io.hadron.server.api.schema.PipelineStartCheck;
 import io.hadron.server.api.schema.RecordSizeCheck;
 import io.hadron.server.api.schema.SchemaRequestParser;
 import io.hadron.server.api.schema.SchemaWireCodec;
-import java.time.InstantSource;
+import io.hadron.server.cluster.ClusterSight;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -70,7 +70,7 @@ final class SchemaAnswers {
     private final ServingWaiter serving;
     private final PartitionAnswers partitions;
     private final GroupAnswers groups;
-    private final InstantSource time;
+    private final ClusterSight sight;
 
     SchemaAnswers(
             Supplier<MetadataView> metadata,
@@ -78,13 +78,13 @@ final class SchemaAnswers {
             ServingWaiter serving,
             PartitionAnswers partitions,
             GroupAnswers groups,
-            InstantSource time) {
+            ClusterSight sight) {
         this.metadata = metadata;
         this.sizes = sizes;
         this.serving = serving;
         this.partitions = partitions;
         this.groups = groups;
-        this.time = time;
+        this.sight = sight;
     }
 
     MetadataView view() {
@@ -165,6 +165,7 @@ final class SchemaAnswers {
     private ChangeResponse commit(
             ChangeSet changes, CheckedSchemaChanges.Sender small, CheckedSchemaChanges.Sender large)
             throws RequestFailure, InterruptedException {
+        serving.awaitDown(sight::lost);
         MetadataView view = metadata.get();
         Plan plan = Planner.plan(view, changes);
         requireReadable(view, changes, plan);
@@ -253,7 +254,7 @@ final class SchemaAnswers {
     }
 
     private MetadataCommand.ApplyChangeSet command(ChangeSet changes) {
-        return MetadataCommand.ApplyChangeSet.of(changes, time.millis());
+        return MetadataCommand.ApplyChangeSet.of(changes, sight.time().millis());
     }
 
     GetResponse get(GetRequest request, Guard guard) {
@@ -351,7 +352,7 @@ final class SchemaAnswers {
      */
     private String times(SchemaObject object, int level) {
         if (Owned.SHARED.contains(object.ref().name())) {
-            return "{\"nowMs\":" + time.millis() + "}";
+            return "{\"nowMs\":" + sight.time().millis() + "}";
         }
         if (object.ref().kind() == Kind.GROUP || object.ref().kind() == Kind.PIPELINE) {
             return "{\"featureLevel\":" + level + "}";

@@ -67,6 +67,11 @@ public interface ClusterSight {
         return List.of();
     }
 
+    /** The nodes that most others have lost, but that the metadata may still show as up. */
+    default List<NodeId> lost() {
+        return List.of();
+    }
+
     /** The nodes that reach their peers, but not the cluster controller. */
     default Set<NodeId> detached() {
         return Set.of();

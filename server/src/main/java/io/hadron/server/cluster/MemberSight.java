@@ -85,6 +85,14 @@ final class MemberSight implements ClusterSight {
     }
 
     @Override
+    public List<NodeId> lost() {
+        MemberParts known = parts.get();
+        return known == null
+                ? List.of()
+                : known.watch().lost().stream().map(MetadataCommand.LostNode::node).toList();
+    }
+
+    @Override
     public Set<NodeId> detached() {
         MemberParts known = parts.get();
         return known == null ? Set.of() : known.reports().contact().detached();

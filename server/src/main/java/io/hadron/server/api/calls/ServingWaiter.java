@@ -4,6 +4,8 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.planner.OwnedObjects;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.ControlGroupKind;
+import io.hadron.core.model.NodeId;
+import io.hadron.core.model.NodeInfo;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.SchemaObject;
@@ -12,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -57,12 +60,24 @@ public final class ServingWaiter {
      * @param version of the metadata that first contained the change
      */
     public void await(List<ObjectRef> objects, long version) throws InterruptedException {
+        awaitUntil(
+                () ->
+                        metadata.get().version() >= version
+                                && objects.stream().allMatch(this::serves));
+    }
+
+    /**
+     * Waits until the metadata show these nodes as down. Until then they would get new partitions.
+     */
+    public void awaitDown(Supplier<List<NodeId>> lost) throws InterruptedException {
+        awaitUntil(() -> lost.get().stream().noneMatch(node -> isUp(metadata.get(), node)));
+    }
+
+    private void awaitUntil(BooleanSupplier done) throws InterruptedException {
         long left = TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
         lock.lockInterruptibly();
         try {
-            while (left > 0
-                    && (metadata.get().version() < version
-                            || !objects.stream().allMatch(this::serves))) {
+            while (left > 0 && !done.getAsBoolean()) {
                 left = news.awaitNanos(left);
             }
         } finally {
@@ -88,6 +103,17 @@ public final class ServingWaiter {
     }
 
     private static boolean established(MetadataView view, ControlGroupKind kind, ObjectId stream) {
-        return view.controlGroupsOf(kind, stream).stream().allMatch(ControlGroup::isEstablished);
+        return view.controlGroupsOf(kind, stream).stream()
+                .allMatch(group -> group.isEstablished() || isAway(view, group));
+    }
+
+    /** A control group without a running replica is not worth the wait. */
+    private static boolean isAway(MetadataView view, ControlGroup group) {
+        return group.replicas().stream().noneMatch(node -> isUp(view, node));
+    }
+
+    private static boolean isUp(MetadataView view, NodeId id) {
+        NodeInfo node = view.node(id);
+        return node != null && node.isUp();
     }
 }
