@@ -137,6 +137,8 @@ final class ElectionFaults {
                     "X1: in %d of %d races a change counted as done, and a node without it was elected"
                             .formatted(both, RACES));
         }
+        // Both other nodes together could elect a real leader in a term that was played.
+        startAll(List.of(seats.get(1)));
     }
 
     private static void startAll(List<Node> nodes) throws IOException, InterruptedException {
