@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "mirror",
         description = {
             "Create mirrors of a source's streams or Kafka's topics, with their groups, pipelines, schedules and connectors.",
-            "The link adds later ones by itself. Repeat the command for new streams and changed documents."
+            "The link adds later ones by itself. Repeat the command for new streams and changed connectors."
         })
 final class LinkMirrorCommand extends CliCommand {
     @Parameters(index = "0", paramLabel = "LINK", description = "Name of the link.")

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *     partition; -1 = unknown
  * @param lossAtMs the time of the restore or the forced promotion; 0 = there was none at feature
  *     level 20 or later
- * @param leftBehind names the source's consumers that nothing followed at the last look; empty =
- *     none
+ * @param leftBehind says which followers were missing, outdated or without an original at the
+ *     last look; empty = none
  */
 public record MirrorState(
         long epoch,

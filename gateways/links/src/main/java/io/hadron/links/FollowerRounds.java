@@ -53,7 +53,7 @@ final class FollowerRounds {
         }
     }
 
-    /** Begins a round unless one runs. The result tells whether it has found new objects. */
+    /** Begins a round unless one runs. The result tells whether it has applied documents. */
     CompletableFuture<Boolean> next(SourceLook source, List<PartitionCopy> copies) {
         if (last.isDone()
                 && source instanceof SourceView hadron
@@ -90,20 +90,21 @@ final class FollowerRounds {
             return false;
         }
         var missing = new MissingFollowers(view, first.link(), SourceListing.survey(client));
-        var creation =
-                missing.creation(
+        var change =
+                missing.change(
                         mirrors.stream()
                                 .map(Mirror::stream)
                                 .filter(each -> MirrorRules.followsAll(view.featureLevel(), each))
                                 .map(each -> each.name())
                                 .toList(),
+                        host.config().cluster().streamDefaults(),
                         System.currentTimeMillis());
-        if (creation != null) {
+        if (change != null) {
             LOG.info(
-                    "link {} adds {}",
+                    "link {} applies {}",
                     first.link(),
-                    creation.changes().objects().stream().map(each -> each.ref()).toList());
-            send(creation);
+                    change.changes().objects().stream().map(each -> each.ref()).toList());
+            send(change);
             return true;
         }
         List<MirrorCommand.Note> notes = new ArrayList<>();

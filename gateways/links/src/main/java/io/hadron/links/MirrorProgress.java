@@ -128,7 +128,7 @@ final class MirrorProgress {
                     problems.put(
                             subject(name),
                             mirror.sourceName()
-                                    + " has no such group at the source, or the link's token may not view it"));
+                                    + " has no such group at the source, or the link's token may not view it; if the original is gone, delete its follower"));
         }
         offsets.forEach((id, known) -> {
             addOffsets(chosen, id, known, sound, coordinator.isEmpty());

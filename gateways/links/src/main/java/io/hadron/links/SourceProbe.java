@@ -104,7 +104,7 @@ final class SourceProbe {
             indexes().forEach(i -> StatusRows.troubled(rows.get(i), texts.get(i)));
             if (adding.join()) {
                 rows.forEach(
-                        row -> StatusRows.troubled(row, "the link adds new objects of the source"));
+                        row -> StatusRows.troubled(row, "the link applies new documents of the source"));
             }
             Set<ObjectId> warned = new HashSet<>();
             for (int i = 0; i < rows.size(); i++) {

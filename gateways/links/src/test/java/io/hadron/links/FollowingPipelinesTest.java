@@ -17,7 +17,6 @@ import io.hadron.client.internal.admin.LinkCalls.Probe;
 import io.hadron.client.internal.admin.MirrorRow;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Report;
-import io.hadron.operations.link.LinkStatus;
 import io.hadron.operations.link.Mirroring;
 import io.hadron.operations.link.Promotion;
 import io.hadron.operations.link.PromotionResult;
@@ -263,7 +262,7 @@ class FollowingPipelinesTest {
     }
 
     @Test
-    void aPromotionNamesWhatStaysBehindOrDiffers() {
+    void aPromotionNamesWhatStaysBehindAndRunsTheLatestGraph() {
         open("names");
         mirror(west, false, false);
         west.awaitLink(shop);
@@ -274,14 +273,8 @@ class FollowingPipelinesTest {
 
         follow(west, false);
         apply(east, SHOP.replace("2d", "3d"));
-        Site.eventually(() ->
-                LinkStatus.warnings(west, LinkStatus.of(west, shop))
-                        .toString()
-                        .contains("fulfil differs"));
-        assertThat(promote(west, false, true).json().warnings().toString())
-                .contains("differs from the source's document in stages");
-        follow(west, false);
         assertThat(promoteAtRest(west).warnings()).isEmpty();
+        assertThat(west.admin().get("Pipeline", shop, "fulfil").getFirst().yaml()).contains("3d");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.Consumer;
 import io.hadron.client.admin.ObjectInfo;
+import io.hadron.client.admin.ObjectRef;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Report;
 import io.hadron.operations.finding.Finding;
@@ -69,6 +70,35 @@ class LaterObjectsTest {
         try (Consumer billing = west.client().subscription(shop + "/orders").group("billing").open()) {
             assertThat(billing.poll(Site.PATIENCE).valueText()).isEqualTo("open");
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void aChangedPipelineIsUpdatedAndADeletedOneIsNamed() {
+        Site east = Site.east();
+        mirror(east, "changed-objects");
+        apply(east, "Pipeline", "checkout", "input: orders, stages: [{name: charge}]");
+        Site.until(() -> names().contains("checkout"));
+
+        apply(east, "Stream", "sent", "");
+        apply(
+                east,
+                "Pipeline",
+                "checkout",
+                "input: orders, stages: [{name: charge}, {name: ship, after: [charge], outputs: [{name: o, stream: sent}]}]");
+        Site.until(() ->
+                west.admin().get("Pipeline", shop, "checkout").getFirst().yaml().contains("ship"));
+        assertThat(names()).contains("sent");
+
+        east.admin().delete(List.of(new ObjectRef("Pipeline", shop, "checkout")), true, false);
+        Site.until(() ->
+                ObjectFacts.of(west.admin().get("Stream", shop, "orders").getFirst())
+                        .leftBehind()
+                        .contains("still has Pipeline/" + shop + "/checkout"));
+        assertThat(promote(false).shortfall()).isEqualTo(FailureKind.CONFLICT);
+
+        west.admin().delete(List.of(new ObjectRef("Pipeline", shop, "checkout")), true, false);
+        Site.eventually(() -> promote(false).failure() == null);
     }
 
     @Test

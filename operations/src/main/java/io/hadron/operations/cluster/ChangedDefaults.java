@@ -78,7 +78,7 @@ final class ChangedDefaults {
                 "a structured CloudEvent that also has the header ce_type arrives as its data, without the envelope",
                 "let handlers that parse such an envelope accept the data too, before the upgrade"),
         FOLLOWERS(
-                "the link adds the groups, pipelines and connectors of the mirror's source, and mirrors their outputs",
+                "the link adds the groups, pipelines and connectors of the mirror's source, mirrors their outputs, and updates following pipelines and schedules",
                 "repeat link mirror with --records-only, after the upgrade, and delete the added objects"),
         GROWING_REPLICAS(
                 "the stream gains replicas up to cluster.defaultReplicas, or three, as soon as there are enough nodes",

@@ -54,9 +54,9 @@ final class StreamFindings {
         return Finding.Kind.INCOMPLETE_MIRROR
                 .at(
                         stream.ref().toString(),
-                        "A promotion of " + stream.ref() + " would leave behind " + leftBehind + ".")
+                        "The mirror " + stream.ref() + " " + leftBehind + ".")
                 .advise(
-                        "Mend the named cause, and the link adds the object. If the mirror is only for reading, set mirror.recordsOnly.",
+                        "Mend the named cause, and the link adds the object. Delete a follower whose original is gone, or a promotion brings it back. If the mirror is only for reading, set mirror.recordsOnly.",
                         "hadron link status " + document.spec().text(StreamFields.MIRROR_LINK));
     }
 

@@ -112,17 +112,25 @@ final class MirrorDocuments {
     }
 
     /**
-     * Returns the documents of the objects that these mirrors lack. A mirror must have the name of
-     * its source.
+     * Returns the documents of the objects that these mirrors lack, and of their outdated pipelines
+     * and schedules. A mirror must have the name of its source.
      */
     Map<ObjectRef, String> missing(List<ObjectRef> mirrors) {
         onlyAdds = true;
         mirrors.stream().filter(source::containsKey).forEach(waiting::add);
         addWaiting();
         Map<ObjectRef, String> missing = new LinkedHashMap<>();
-        documents.forEach((ref, document) -> missing.put(ref, document.yaml()));
-        missing.keySet().removeAll(local.keySet());
+        documents.forEach((ref, document) -> {
+            if (!local.containsKey(ref) || (isWorkflow(ref) && isOutdated(ref))) {
+                missing.put(ref, document.yaml());
+            }
+        });
         return missing;
+    }
+
+    private boolean isOutdated(ObjectRef ref) {
+        return !SourceDifferences.changedFields(read(source, ref).spec(), read(local, ref).spec())
+                .isEmpty();
     }
 
     private void addWaiting() {
@@ -149,15 +157,22 @@ final class MirrorDocuments {
         }
     }
 
-    /** Names the users of a source's stream that nothing follows in the mirror's namespace. */
-    List<String> leftBehind(ObjectRef stream, String namespace) {
+    /** Returns the groups, pipelines, schedules and connectors of a source's stream. */
+    List<ObjectRef> users(ObjectRef stream) {
         List<ObjectRef> users = new ArrayList<>(workflowsOf.getOrDefault(stream, List.of()));
         Stream.concat(Stream.of(stream), List.copyOf(users).stream())
                 .flatMap(used -> connectorsOf.getOrDefault(used, List.of()).stream())
                 .forEach(connector -> users.add(connector.ref()));
         users.addAll(groupsOf.getOrDefault(stream, List.of()));
-        return users.stream()
-                .filter(ref -> !follows(new ObjectRef(ref.kind(), namespace, ref.name())))
+        return users;
+    }
+
+    /** Names the users of a source's stream that lack a true follower in the mirror's namespace. */
+    List<String> leftBehind(ObjectRef stream, String namespace) {
+        return users(stream).stream()
+                .filter(ref ->
+                        obstacles.containsKey(ref)
+                                || !follows(new ObjectRef(ref.kind(), namespace, ref.name())))
                 .map(ref -> ref + (obstacles.containsKey(ref) ? " (" + obstacles.get(ref) + ")" : ""))
                 .toList();
     }
@@ -168,7 +183,9 @@ final class MirrorDocuments {
                 .filter(each -> !source.containsKey(each))
                 .forEach(each ->
                         leaveBehind(ref, "it needs " + each + ", which the link's token does not see"));
-        if (onlyAdds && local.containsKey(ref) && !follows(ref)) {
+        if (onlyAdds
+                && local.containsKey(ref)
+                && !(follows(ref) && read(local, ref).input().equals(read(source, ref).input()))) {
             leaveBehind(ref, "a local object has its name");
         } else if (featureLevel < FeatureLevel.SURVIVAL && !ref.kind().equals("Group")) {
             leaveBehind(ref, "this cluster needs hadron cluster upgrade");

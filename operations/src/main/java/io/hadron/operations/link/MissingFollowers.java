@@ -5,19 +5,30 @@ import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.admin.LinkCalls;
 import io.hadron.core.cluster.MetadataCommand.ApplyChangeSet;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.cluster.document.ChangeSet;
+import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.machine.HeapNeed;
+import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
+import io.hadron.core.cluster.planner.StreamDefaults;
+import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Owned;
+import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.QualifiedName;
+import io.hadron.core.model.RedriveMarks;
+import io.hadron.core.model.ScheduleSpec;
 import io.hadron.core.model.SchemaObject;
+import io.hadron.core.model.Spec;
+import io.hadron.core.model.WorkSpec;
 import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.DdlRenderer;
 import io.hadron.ddl.DdlResult;
 import io.hadron.ddl.SourceFile;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the mirrors of a running link with their source. It finds the objects that {@code link
- * mirror} would create now, and changes no existing one.
+ * mirror} would create now, and the pipelines and schedules that it would update.
  */
 public final class MissingFollowers {
     /** The parser limits the number of files. The next comparison finds the rest. */
@@ -35,6 +46,7 @@ public final class MissingFollowers {
     private final MetadataView view;
     private final List<String> roles;
     private final MirrorDocuments documents;
+    private final Map<ObjectRef, List<ObjectRef>> followersOf = new HashMap<>();
 
     public MissingFollowers(MetadataView view, String link, LinkCalls.Survey source) {
         this.view = view;
@@ -45,6 +57,16 @@ public final class MissingFollowers {
             if (!Owned.isOwned(ref.name()) && ref.kind() != Kind.JOB) {
                 var name = new ObjectRef(ref.kind().text(), ref.namespace(), ref.name());
                 here.add(new ObjectInfo(name, 0, 0, DdlRenderer.yaml(object), "", "", 0));
+                // The source creates the groups of a redrive at their first use.
+                if (object.spec().follows() && !RedriveMarks.isName(ref.name())) {
+                    for (String stream : streams(object.spec())) {
+                        followersOf
+                                .computeIfAbsent(
+                                        new ObjectRef("Stream", ref.namespace(), stream),
+                                        _ -> new ArrayList<>())
+                                .add(name);
+                    }
+                }
             }
         }
         this.documents =
@@ -56,11 +78,22 @@ public final class MissingFollowers {
                         view.nodes().stream().allMatch(node -> node.profile().hasTier()));
     }
 
+    private static List<String> streams(Spec follower) {
+        return switch (follower) {
+            case GroupSpec group -> List.of(group.stream().value());
+            case PipelineSpec pipeline -> List.of(pipeline.input().value());
+            case ScheduleSpec schedule -> List.of(schedule.stream().value());
+            case WorkSpec connector -> connector.streams();
+            case Spec _ -> List.of();
+        };
+    }
+
     /**
-     * Returns the change that creates the missing objects, or null if none can be created. A
+     * Returns the change that creates and updates objects, or null if nothing can be done. A
      * refused document holds up only those that need it. Call it once.
      */
-    public @Nullable ApplyChangeSet creation(List<QualifiedName> mirrors, long timeMs) {
+    public @Nullable ApplyChangeSet change(
+            List<QualifiedName> mirrors, StreamDefaults defaults, long timeMs) {
         Map<ObjectRef, String> open =
                 documents.missing(mirrors.stream().map(MissingFollowers::ref).toList());
         while (!open.isEmpty()) {
@@ -73,11 +106,19 @@ public final class MissingFollowers {
             DdlResult parsed = DdlParser.parse(files);
             // An object that somebody has created or promoted meanwhile must stay as it is.
             var options = new ChangeSet.Options(null, false, new TreeSet<>(), view.schemaVersion());
-            var command =
-                    ApplyChangeSet.of(ChangeSet.apply("", parsed.documents(), options), timeMs);
-            List<Problem> problems = parsed.problems().isEmpty() ? check(command) : parsed.problems();
+            List<DesiredObject> wishes = defaults.fill(view, parsed.documents());
+            List<Problem> problems = parsed.problems();
             if (problems.isEmpty()) {
-                return command;
+                var command = ApplyChangeSet.of(ChangeSet.apply("", wishes, options), timeMs);
+                Plan plan = Planner.plan(view, command.changes());
+                problems = plan.isApplicable() ? HeapNeed.refusals(view, command) : plan.problems();
+                if (problems.isEmpty()) {
+                    if (plan.changes().stream().anyMatch(each -> each.action() != ChangeAction.NONE)) {
+                        return command;
+                    }
+                    // Another version may print the same document with other words.
+                    open.keySet().removeAll(tried.values());
+                }
             }
             for (Problem problem : problems) {
                 ObjectRef named = tried.get(problem.place().file());
@@ -90,12 +131,7 @@ public final class MissingFollowers {
         return null;
     }
 
-    private List<Problem> check(ApplyChangeSet command) {
-        List<Problem> problems = Planner.plan(view, command.changes()).problems();
-        return problems.isEmpty() ? HeapNeed.refusals(view, command) : problems;
-    }
-
-    /** Names the objects that a promotion of the mirror would leave behind; empty = none. */
+    /** Says which followers a mirror lacks or has too many, as a predicate; empty = none. */
     public String leftBehind(QualifiedName mirror, QualifiedName source) {
         List<String> all =
                 new ArrayList<>(documents.leftBehind(ref(source), mirror.namespace().value()));
@@ -103,7 +139,21 @@ public final class MissingFollowers {
                 .isEmpty()) {
             all.add("all that the link's token may not view");
         }
-        return Omission.some(all);
+        List<String> parts = new ArrayList<>();
+        if (!all.isEmpty()) {
+            parts.add("lacks " + Omission.some(all));
+        }
+        List<ObjectRef> orphans = new ArrayList<>(followersOf.getOrDefault(ref(mirror), List.of()));
+        for (ObjectRef user : documents.users(ref(source))) {
+            orphans.remove(new ObjectRef(user.kind(), mirror.namespace().value(), user.name()));
+        }
+        if (!orphans.isEmpty()) {
+            parts.add(
+                    "still has "
+                            + Omission.some(orphans.stream().map(ObjectRef::toString).toList())
+                            + ", which the source does not show");
+        }
+        return String.join(", and ", parts);
     }
 
     private static ObjectRef ref(QualifiedName stream) {

@@ -378,7 +378,7 @@ public final class Promotion {
 
     private String advice() {
         if (lacksWork) {
-            return "add the objects that the warnings name with hadron link mirror, or name only the streams that are to move. To leave the objects behind, add --accept-loss";
+            return "add or update the objects that the warnings name with hadron link mirror, or name only the streams that are to move. To leave the objects behind, add --accept-loss";
         }
         List<String> remedies = kafka == null ? List.of() : remedies(kafka);
         if (!remedies.isEmpty()) {

@@ -58,8 +58,8 @@ final class SourceDifferences {
     /**
      * The differences.
      *
-     * @param lacksWork whether a group, pipeline, schedule or connector may stay behind. Each other
-     *     difference may be intended
+     * @param lacksWork whether a group, pipeline, schedule or connector may stay behind, or the
+     *     copy of a pipeline or schedule is outdated. Each other difference may be intended
      */
     record Found(List<String> warnings, boolean lacksWork) {}
 
@@ -101,7 +101,7 @@ final class SourceDifferences {
         chosen.streams.forEach((name, mirror) -> {
             String left = ObjectFacts.of(mirror.info()).leftBehind();
             if (!left.isEmpty()) {
-                known.add("at the link's last look, " + name + " lacked " + left);
+                known.add("as of the link's last look, " + name + " " + left);
             }
         });
         return known;
@@ -190,7 +190,6 @@ final class SourceDifferences {
 
     private void checkWorkflow(ComparedObject original, String state) {
         ComparedObject follower = chosen.followers(original.kind()).get(original.name());
-        String command = "link mirror";
         if (follower == null) {
             if (uses(original, name -> bySource.containsKey(name) || unmirrored.contains(name))
                     || chosen.pipelines.containsKey(
@@ -206,13 +205,24 @@ final class SourceDifferences {
         if (!followed.isEmpty() && !followed.equals(Long.toString(original.info().id()))) {
             warnings.add(
                     follower.ref()
-                            + " was reset or replaced at the source: "
-                            + command
-                            + " --allow-data-loss follows the new one");
+                            + " was reset or replaced at the source: link mirror --allow-data-loss follows the new one");
             return;
         }
-        Map<String, Object> there = original.spec().fields();
-        Map<String, Object> here = follower.spec().fields();
+        Set<String> fields = changedFields(original.spec(), follower.spec());
+        if (!fields.isEmpty()) {
+            warnings.add(
+                    follower.ref()
+                            + " differs from the source's document in "
+                            + String.join(", ", fields)
+                            + ": link mirror updates it");
+            // A connector may need other addresses and workers in each region.
+            lacksWork |= !original.kind().equals("Connector");
+        }
+    }
+
+    static Set<String> changedFields(SpecView original, SpecView follower) {
+        Map<String, Object> there = original.fields();
+        Map<String, Object> here = follower.fields();
         Set<String> fields = new TreeSet<>(there.keySet());
         fields.addAll(here.keySet());
         // A follower gets its position from the source, whatever its start says.
@@ -220,15 +230,7 @@ final class SourceDifferences {
                 field.equals(PipelineFields.MIRROR.name())
                         || field.equals(PipelineFields.START.name())
                         || Objects.equals(there.get(field), here.get(field)));
-        if (!fields.isEmpty()) {
-            warnings.add(
-                    follower.ref()
-                            + " differs from the source's document in "
-                            + String.join(", ", fields)
-                            + ": "
-                            + command
-                            + " updates it");
-        }
+        return fields;
     }
 
     private static boolean uses(ComparedObject object, Predicate<String> stream) {

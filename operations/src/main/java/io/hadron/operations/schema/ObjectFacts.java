@@ -68,7 +68,7 @@ public final class ObjectFacts {
         return facts.path("followsAll").asBoolean();
     }
 
-    /** Names the consumers that a mirror lacked at the link's last look; empty = none. */
+    /** Says how a mirror's followers differed at the link's last look, as in "lacks X"; or empty. */
     public String leftBehind() {
         return facts.path("leftBehind").asText();
     }

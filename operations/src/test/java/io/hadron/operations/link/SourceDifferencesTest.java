@@ -108,6 +108,20 @@ class SourceDifferencesTest {
         assertThat(SourceDifferences.of(choose(), source).lacksWork()).isEqualTo(lacksWork);
     }
 
+    @ParameterizedTest
+    @CsvSource({"charge, false", "ship, true"})
+    void anOutdatedPipelinePreventsAPromotion(String stage, boolean lacksWork) {
+        String spec = "input: orders, stages: [{name: %s}]";
+        var chosen =
+                new ChosenMirrors(
+                        new Promotion.Order("eu", List.of(), false, true),
+                        List.of(
+                                HERE.getFirst(),
+                                object("Pipeline", "flow", "mirror: true, " + spec.formatted("charge"))));
+        var source = survey(List.of(object("Pipeline", "flow", spec.formatted(stage))));
+        assertThat(SourceDifferences.of(chosen, source).lacksWork()).isEqualTo(lacksWork);
+    }
+
     @Test
     void aDryRunNeedsTheDeadLettersToo() {
         assertThatThrownBy(() -> choose("shop/orders"))
