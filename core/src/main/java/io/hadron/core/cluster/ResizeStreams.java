@@ -25,7 +25,8 @@ public record ResizeStreams(int least, int most, int goal, long timeMs) implemen
 
     public StreamSpec applyTo(StreamSpec stream) {
         int count = Math.clamp(stream.replicas(), least, most);
-        return stream.grows() ? stream.withReplicas(count, count < goal) : stream;
+        boolean waits = count == stream.replicas() && count < goal;
+        return !stream.grows() || waits ? stream : stream.withReplicas(count, count < goal);
     }
 
     /** Returns false if the command would change nothing. */
