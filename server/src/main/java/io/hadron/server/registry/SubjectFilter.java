@@ -1,19 +1,17 @@
 package io.hadron.server.registry;
 
+import com.nimbusds.jose.util.JSONObjectUtils;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.QualifiedName;
-import io.hadron.ddl.SourceFile;
-import io.hadron.ddl.YamlException;
-import io.hadron.ddl.YamlNode;
-import io.hadron.ddl.YamlTree;
+import java.text.ParseException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,7 +65,7 @@ public final class SubjectFilter {
                     false);
         }
         RegistryHttp.Answer answer = registry.read(subject, number);
-        if (patterns.isEmpty()) {
+        if (patterns.isEmpty() && answer.problem().isEmpty()) {
             allowReferences(stream, answer.body());
         }
         return answer;
@@ -95,31 +93,20 @@ public final class SubjectFilter {
 
     private void allowReferences(QualifiedName stream, String json) {
         try {
-            for (YamlNode schema : YamlTree.read(new SourceFile("schema", json))) {
-                if (field(schema, "references") instanceof YamlNode.Items list) {
-                    for (YamlNode each : list.values()) {
-                        if (field(each, "subject") instanceof YamlNode.Scalar subject
-                                && field(each, "version") instanceof YamlNode.Scalar version
-                                && !subject.text().isEmpty()
-                                && subject.text().length() <= RegistryHttp.MOST_SUBJECT_CHARS) {
-                            allow(new Reference(stream, subject.text(), Integer.parseInt(version.text())));
-                        }
+            if (JSONObjectUtils.parse(json).get("references") instanceof List<?> list) {
+                for (Object each : list) {
+                    if (each instanceof Map<?, ?> fields
+                            && fields.get("subject") instanceof String subject
+                            && fields.get("version") instanceof Number version
+                            && !subject.isEmpty()
+                            && subject.length() <= RegistryHttp.MOST_SUBJECT_CHARS) {
+                        allow(new Reference(stream, subject, version.intValue()));
                     }
                 }
             }
-        } catch (YamlException | NumberFormatException e) {
+        } catch (ParseException e) {
             LOG.debug("the references of a schema of {} are unreadable, and stay denied", stream, e);
         }
-    }
-
-    private static @Nullable YamlNode field(YamlNode object, String name) {
-        List<YamlNode.Entry> entries =
-                object instanceof YamlNode.Mapping mapping ? mapping.entries() : List.of();
-        return entries.stream()
-                .filter(entry -> entry.key().text().equals(name))
-                .map(YamlNode.Entry::value)
-                .findFirst()
-                .orElse(null);
     }
 
     private static String regex(String pattern, QualifiedName stream) {

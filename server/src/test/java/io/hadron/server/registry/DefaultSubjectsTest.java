@@ -53,7 +53,8 @@ class DefaultSubjectsTest {
                                 "security.mode=required", "schemaRegistry.url=" + stub.url())) {
             InProcessNode.until(() -> !node.adminToken().isEmpty());
             node.apply(STREAMS);
-            serve(stub, "/schemas/ids/", "{'schema':'s','references':[{'subject':'money','version':2}]}");
+            String large = "s".repeat(100_000);
+            serve(stub, "/schemas/ids/", "{'schema':'" + large + "','references':[{'subject':'money','version':2}]}");
             serve(stub, "/schemas/ids/1/subjects", "['orders-value']");
             serve(stub, "/schemas/ids/2/subjects", "['orders-eu-value']");
             serve(stub, "/subjects/", "{'schema':'s'}");
