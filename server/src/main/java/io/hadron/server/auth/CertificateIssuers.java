@@ -130,7 +130,8 @@ final class CertificateIssuers {
                                 + (subject.isEmpty() ? "" : "of " + subject + " ")
                                 + problem,
                         ADVICE),
-                object);
+                object,
+                Authentication.Ground.ISSUER);
     }
 
     List<X509Certificate> authorities(AccessView view) {
