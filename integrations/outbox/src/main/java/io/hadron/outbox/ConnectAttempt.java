@@ -62,13 +62,14 @@ record ConnectAttempt(String url, Map<String, String> options) {
         }
         ConnectAttempt encrypted = base.with("sslMode", "trust");
         ConnectAttempt plain = base.with("sslMode", "disable");
-        if (PREFERRED.matcher(url).find()) {
-            return List.of(encrypted, plain);
-        }
         String hosts = url.replaceFirst("^[^/]*//", "").replaceFirst("[/?].*", "");
         boolean local =
                 Stream.of(hosts.split(",", -1))
                         .allMatch(host -> isLoopback(host.replaceFirst(":\\d+$", "")));
+        if (PREFERRED.matcher(url).find()) {
+            // Anybody on the network could force a fallback to plain text.
+            return local ? List.of(encrypted, plain) : List.of(encrypted);
+        }
         // MySQL may take a password only over TLS, even from its own machine.
         return local && !NAMES_MODE.matcher(url).find() ? List.of(plain, encrypted) : List.of(base);
     }

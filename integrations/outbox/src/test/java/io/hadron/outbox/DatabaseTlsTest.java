@@ -55,7 +55,7 @@ class DatabaseTlsTest {
                     db.test/shop?useSSL=false                      | DISABLE
                     db.test/shop?sslMode=disable                   | DISABLE
                     db.test/shop?sslMode=REQUIRED                  | TRUST
-                    db.test/shop?sslMode=PREFERRED                 | TRUST DISABLE
+                    db.test/shop?sslMode=PREFERRED                 | TRUST
                     db.test/shop?serverSslCert=a&sslMode=PREFERRED | VERIFY_FULL
                     localhost:3306/shop                            | DISABLE TRUST
                     [::1]/shop                                     | DISABLE TRUST
