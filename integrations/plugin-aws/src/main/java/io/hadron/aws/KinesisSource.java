@@ -63,7 +63,7 @@ final class KinesisSource implements Source {
     private static final Duration HEAD_START = Duration.ofMinutes(5);
 
     private static final String NO_ORDER =
-            "The Kinesis stream has the record distribution AUTO, so the records of a key arrive in any order. Give it USER_PARTITION_KEY if their order matters.";
+            "The Kinesis stream has the record distribution AUTO, so the records of a key arrive in any order. If their order matters, let the connector catch up, and then give the stream USER_PARTITION_KEY.";
 
     /** The time {@code asked} is the worker's; {@code answered} is the service's. */
     private record Description(
@@ -84,6 +84,9 @@ final class KinesisSource implements Source {
     private final KinesisStream stream;
     private final AtomicBoolean reportsNoOrder = new AtomicBoolean();
     private volatile @Nullable Description described;
+
+    /** An aggregate from before this time may have been placed by AUTO, and has no second copy. */
+    private volatile Instant keysIgnoredUntil = Instant.MIN;
 
     /** The shards of the last listing, by the ids of their splits. */
     private volatile Map<String, Shard> known = Map.of();
@@ -221,23 +224,29 @@ final class KinesisSource implements Source {
         ShardPosition at = from;
         int finished = 0;
         boolean emitted = false;
+        boolean describedAgain = false;
         for (var record : page.records()) {
             String sequence = record.sequenceNumber();
             Instant arrival = record.approximateArrivalTimestamp();
+            byte[] data = record.data().asByteArrayUnsafe();
+            boolean wanted = !arrival.isBefore(start.time());
             List<Event> parts =
-                    arrival.isBefore(start.time())
-                            ? List.of()
-                            : Aggregates.unpack(
-                                    record.partitionKey(),
-                                    record.data().asByteArrayUnsafe(),
-                                    hashKeys);
-            if (parts.isEmpty() && !arrival.isBefore(start.time())) {
-                LOG.warn(
-                        "{}: skipped the aggregate {} of {}, which has keys of other shards",
-                        context.name(),
-                        sequence,
-                        split.id());
-                context.count("misrouted", 1);
+                    wanted ? Aggregates.unpack(record.partitionKey(), data, hashKeys) : List.of();
+            if (wanted && parts.isEmpty()) {
+                if (!describedAgain) {
+                    var _ = describe(); // the distribution may have changed a moment ago
+                    describedAgain = true;
+                }
+                if (arrival.isBefore(keysIgnoredUntil)) {
+                    parts = Aggregates.unpack(record.partitionKey(), data, null);
+                } else {
+                    LOG.warn(
+                            "{}: skipped the aggregate {} of {}, which has keys of other shards",
+                            context.name(),
+                            sequence,
+                            split.id());
+                    context.count("misrouted", 1);
+                }
             }
             at = at.notBefore(arrival);
             for (int i = sequence.equals(from.sequence()) ? from.parts() : 0;
@@ -329,6 +338,10 @@ final class KinesisSource implements Source {
                                 .firstMatchingHeader("Date")
                                 .map(DateUtils::parseRfc1123Date)
                                 .orElseGet(clock::instant));
+        Description before = described;
+        if (now.ignoresKeys() || (before != null && before.ignoresKeys())) {
+            keysIgnoredUntil = now.answered().plus(DESCRIPTION_AGE);
+        }
         described = now;
         return now;
     }

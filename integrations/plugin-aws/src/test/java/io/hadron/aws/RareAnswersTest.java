@@ -227,16 +227,24 @@ class RareAnswersTest {
                 + "'}";
     }
 
-    /** The MD5 of the key y lies in the lower half of the hash keys, and that of x in the upper. */
-    @ParameterizedTest
-    @CsvSource({"USER_PARTITION_KEY, cd", "AUTO, abcd"})
-    void anAggregateInTheWrongShardIsSkippedUnlessTheStreamIgnoresKeys(
-            String distribution, String values) throws Exception {
+    private void distribution(String strategy) {
         service.answer(
                 200,
                 "{'StreamDescriptionSummary':{'StreamStatus':'ACTIVE','StreamCreationTimestamp':1,'RetentionPeriodHours':1000000,'RecordDistributionStrategy':'"
-                        + distribution
+                        + strategy
                         + "'}}");
+    }
+
+    /** The MD5 of the key y lies in the lower half of the hash keys, and that of x in the upper. */
+    @ParameterizedTest
+    @CsvSource({
+        "USER_PARTITION_KEY, USER_PARTITION_KEY, cd",
+        "USER_PARTITION_KEY, AUTO, abcd",
+        "AUTO, AUTO, abcd"
+    })
+    void anAggregateInTheWrongShardIsSkippedUnlessTheStreamIgnoresKeys(
+            String atListing, String atReading, String values) throws Exception {
+        distribution(atListing);
         service.answer(
                 200,
                 "{'Shards':[{'ShardId':'a','HashKeyRange':{'StartingHashKey':'0','EndingHashKey':'"
@@ -257,12 +265,13 @@ class RareAnswersTest {
                                 // x=d, with the explicit hash key 7
                                 aggregate(3, "0a01781201371a07080010001a0164"))
                         + "]}");
+        distribution(atReading);
         try (Source source = kinesis()) {
             assertThat(String.join("", context.drain(source))).isEqualTo(values);
         }
-        boolean auto = distribution.equals("AUTO");
-        assertThat(context.counters.getOrDefault("misrouted", 0L)).isEqualTo(auto ? 0L : 1L);
-        assertThat(context.note.contains("in any order")).isEqualTo(auto);
+        assertThat(context.counters.getOrDefault("misrouted", 0L))
+                .isEqualTo(atReading.equals("AUTO") ? 0L : 1L);
+        assertThat(context.note.contains("in any order")).isEqualTo(atListing.equals("AUTO"));
     }
 
     @Test
