@@ -42,6 +42,9 @@ spec:
   replicas: 3
   # After a stop of all nodes, no node becomes ready alone.
   podManagementPolicy: Parallel
+  # A rolling update stops the last pod even while another one is down. Restart the pods with deploy/kubernetes/restart.
+  # The null removes the default of an earlier rolling update, which Kubernetes rejects beside OnDelete.
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
   # Time for DNS caches to learn the new address of a pod before the next one stops.
   minReadySeconds: 30
   selector:
@@ -132,7 +135,7 @@ spec:
                 secretKeyRef: {name: hadron, key: otherSecret, optional: true}
             - name: HADRON_SECURITY_MODE
               valueFrom:
-                secretKeyRef: {name: hadron, key: mode, optional: true}
+                secretKeyRef: {name: hadron, key: mode}
           ports:
             - {name: broker, containerPort: 7400}
             - {name: admin, containerPort: 7480}
