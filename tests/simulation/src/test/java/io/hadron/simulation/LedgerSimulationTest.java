@@ -60,4 +60,9 @@ class LedgerSimulationTest extends SimulatedMode {
     void aResultForATaskThatWentToAnotherWorkerIsNoReturn() {
         play(SimulationOptions.seed(7_856).withLedger());
     }
+
+    @Test
+    void aLastAttemptDoesNotRunBesideASuspect() {
+        play(SimulationOptions.seed(7_437).withLedger());
+    }
 }

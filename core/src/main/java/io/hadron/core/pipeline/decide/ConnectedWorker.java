@@ -5,6 +5,8 @@ import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.state.PipelineState;
 import io.hadron.core.pipeline.state.StageQueue;
 import io.hadron.core.pipeline.view.PipelinesView;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,7 @@ public final class ConnectedWorker {
     private boolean pulls;
     private long demandedBytes;
     private @Nullable TaskOffer suspect;
+    private final Deque<TaskOffer> lastAttempts = new ArrayDeque<>(0);
 
     ConnectedWorker(PipelineState state, StageWorkers pool, String name, int window) {
         this.state = state;
@@ -138,9 +141,27 @@ public final class ConnectedWorker {
 
     /** Returns the time until which the worker gets no further suspect; 0 = it holds none. */
     long suspectTurnEndMs() {
-        return suspect != null && held.containsKey(suspect.token) && suspect.isLive()
-                ? suspect.offeredMs + LONGEST_TURN_MS
-                : 0;
+        return suspect != null && holds(suspect) ? suspect.offeredMs + LONGEST_TURN_MS : 0;
+    }
+
+    /** Tells whether a task must wait, because a suspect would share the worker with a last attempt or another suspect. */
+    boolean keepsApart(StageRun run, long nowMs) {
+        if (!run.isSuspect()) {
+            return run.isAtLastAttempt() && suspectTurnEndMs() > nowMs;
+        }
+        // A steady flow of last attempts must not starve the suspect.
+        return suspectTurnEndMs() > nowMs || (holdsLastAttempt() && run.dueMs() + LONGEST_TURN_MS > nowMs);
+    }
+
+    private boolean holdsLastAttempt() {
+        while (!lastAttempts.isEmpty() && !holds(lastAttempts.getFirst())) {
+            lastAttempts.removeFirst();
+        }
+        return !lastAttempts.isEmpty();
+    }
+
+    private boolean holds(TaskOffer offer) {
+        return held.containsKey(offer.token) && offer.isLive();
     }
 
     /** Keeps an offer, new or resumed. */
@@ -148,6 +169,11 @@ public final class ConnectedWorker {
         held.put(offer.token, offer);
         if (offer.run.isSuspect()) {
             suspect = offer;
+        } else if (offer.run.isAtLastAttempt()) {
+            if (lastAttempts.size() >= 2 * held.size()) {
+                lastAttempts.removeIf(each -> !holds(each));
+            }
+            lastAttempts.add(offer);
         }
     }
 

@@ -183,9 +183,9 @@ final class TaskDispatcher {
                 .orElse(null);
     }
 
-    /** A worker gets one suspect at a time, so that only the guilty one uses up its attempts. */
+    /** Suspects run apart, so that only the guilty one uses up its attempts. */
     private boolean suits(ConnectedWorker worker, StageRun run) {
-        return !(run.isSuspect() && worker.suspectTurnEndMs() > clock.nowMs())
+        return !worker.keepsApart(run, clock.nowMs())
                 && keys(worker).suits(worker, run);
     }
 

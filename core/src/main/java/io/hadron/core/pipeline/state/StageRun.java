@@ -216,10 +216,12 @@ public sealed class StageRun permits FanOutStageRun {
      * crash, after which all tasks should return at once, unless the next attempt is the last.
      */
     public boolean isSuspect() {
-        return losses > 1
-                || (losses != 0
-                        && attempts > 0
-                        && attempts + (state == State.TAKEN ? 0 : 1) >= spec().maxAttempts());
+        return losses > 1 || (losses != 0 && isAtLastAttempt());
+    }
+
+    /** Tells whether the task has failed before, and one more failure would be final. */
+    public boolean isAtLastAttempt() {
+        return attempts > 0 && attempts + (state == State.TAKEN ? 0 : 1) >= spec().maxAttempts();
     }
 
     public StageSpec spec() {
