@@ -50,6 +50,11 @@ public final class ChangeHeap {
                 + COPIES * size(document.labels(), document.spec());
     }
 
+    /** Returns the bytes for a document whose object does not exist yet. */
+    public static long ofNew(DesiredObject document) {
+        return of(document) + PARTITION_BYTES * partitions(document.spec());
+    }
+
     public static long of(MetadataView view, List<DesiredObject> objects, List<ObjectRef> deletes) {
         long sum = 0;
         for (DesiredObject document : objects) {

@@ -7,6 +7,9 @@ import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.LeftoverPolicy;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.client.internal.ClientTools;
+import io.hadron.core.cluster.planner.ChangeHeap;
+import io.hadron.ddl.DdlParser;
+import io.hadron.ddl.SourceFile;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
@@ -23,16 +26,17 @@ import java.util.regex.Pattern;
 
 /** Applies documents in as few change sets as their limits allow. Most clusters need one. */
 final class ChangeSets {
-    /** A quarter of the smallest usual heap holds the plan of this much text. */
-    private static final int MAX_BYTES = 1 << 20;
-
+    private static final int MAX_BYTES = 3 << 20;
     private static final int MAX_DOCUMENTS = 9_000;
+
+    /** A node with a heap of 128 MiB takes such a change set. */
+    private static final long MAX_HEAP = ChangeHeap.limit(112 << 20);
 
     /** JSON takes these characters as they are, and YAML only as escapes. */
     private static final Pattern UNPRINTABLE =
             Pattern.compile("[\\x7f-\\x9f\\x{2028}\\x{2029}\\x{feff}\\x{fffe}\\x{ffff}]");
 
-    private final List<ChangeSet> sets = new ArrayList<>();
+    final List<ChangeSet> sets = new ArrayList<>();
 
     /**
      * Takes documents in an order in which each follows those that it needs.
@@ -43,11 +47,16 @@ final class ChangeSets {
     ChangeSets(List<Draft> drafts, Function<Draft, ObjectNode> form, Map<String, Draft> quotas) {
         Map<ObjectRef, String> texts = new LinkedHashMap<>();
         long bytes = 0;
+        long heap = 0;
         for (Draft draft : drafts) {
             String text = text(form.apply(draft));
-            if (bytes + size(text) > MAX_BYTES || texts.size() >= MAX_DOCUMENTS) {
+            long needed = heap(text);
+            if (bytes + size(text) > MAX_BYTES
+                    || heap + needed > MAX_HEAP
+                    || texts.size() >= MAX_DOCUMENTS) {
                 endSet(texts.values());
                 bytes = 0;
+                heap = 0;
             }
             Draft namespace = quotas.get(draft.ref().namespace());
             if (namespace != null && !texts.containsKey(namespace.ref())) {
@@ -58,6 +67,7 @@ final class ChangeSets {
             }
             texts.put(draft.ref(), text);
             bytes += size(text);
+            heap += needed;
         }
         endSet(texts.values());
     }
@@ -70,6 +80,13 @@ final class ChangeSets {
 
     private static int size(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /** The length of a text says little, since stages and partitions take few bytes. */
+    private static long heap(String text) {
+        return DdlParser.parse(List.of(new SourceFile("backup", text))).documents().stream()
+                .mapToLong(ChangeHeap::ofNew)
+                .sum();
     }
 
     private void endSet(Collection<String> texts) {

@@ -1,5 +1,6 @@
 package io.hadron.operations.backup.restore;
 
+import io.hadron.client.HadronException;
 import io.hadron.client.admin.ObjectRef;
 import io.hadron.objectstore.ObjectStore;
 import io.hadron.operations.Call;
@@ -11,8 +12,12 @@ import io.hadron.operations.backup.format.ChainCheck;
 import io.hadron.operations.backup.format.Manifest;
 import io.hadron.operations.backup.inspect.PointChoice;
 import io.hadron.operations.backup.inspect.StatusLines;
+import io.hadron.proto.ErrorCode;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Gatherers;
 
 /**
@@ -37,9 +42,22 @@ public final class GivingUp {
                     unused(new ClusterObjects(call.admin(), options.tag(point)), point);
             staged.stream()
                     .gather(Gatherers.windowFixed(MAX_OBJECTS))
-                    .forEachOrdered(some -> call.admin().delete(some, true));
+                    .forEachOrdered(some -> delete(call, some));
             return new GiveUpResult(
                     point.point(), point.time(), staged.stream().map(String::valueOf).toList());
+        }
+    }
+
+    /** The heap of the nodes limits a change set, so a refused one is halved. */
+    private static void delete(Call call, List<ObjectRef> refs) {
+        try {
+            call.admin().delete(refs, true);
+        } catch (HadronException e) {
+            if (e.code() != ErrorCode.LIMIT_EXCEEDED || refs.size() == 1) {
+                throw e;
+            }
+            delete(call, refs.subList(0, refs.size() / 2));
+            delete(call, refs.subList(refs.size() / 2, refs.size()));
         }
     }
 
@@ -63,8 +81,22 @@ public final class GivingUp {
                     "the restored streams are writable, and may have new records",
                     "finish the restore without --give-up, or use hadron delete");
         }
-        return staged.stream()
+        Set<ObjectRef> open = new HashSet<>(staged);
+        List<ObjectRef> ordered = new ArrayList<>();
+        staged.reversed().forEach(ref -> addAfterCallees(ref, cluster, open, ordered));
+        return ordered.reversed().stream()
                 .sorted(Comparator.comparingInt(ref -> -Draft.KINDS.indexOf(ref.kind())))
                 .toList();
+    }
+
+    private static void addAfterCallees(
+            ObjectRef ref, ClusterObjects cluster, Set<ObjectRef> open, List<ObjectRef> ordered) {
+        if (open.remove(ref)) {
+            for (String callee : cluster.view(ref).callees()) {
+                addAfterCallees(
+                        new ObjectRef("Pipeline", ref.namespace(), callee), cluster, open, ordered);
+            }
+            ordered.add(ref);
+        }
     }
 }

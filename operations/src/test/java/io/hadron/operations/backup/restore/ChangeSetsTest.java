@@ -3,6 +3,9 @@ package io.hadron.operations.backup.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.client.admin.ObjectRef;
+import io.hadron.core.cluster.planner.ChangeHeap;
+import io.hadron.ddl.DdlParser;
+import io.hadron.ddl.SourceFile;
 import io.hadron.operations.backup.format.SavedDocument;
 import io.hadron.testkit.LocalHadron;
 import java.util.ArrayList;
@@ -16,6 +19,25 @@ class ChangeSetsTest {
     private static Draft draft(String kind, String namespace, String name, String yaml) {
         ObjectRef ref = new ObjectRef(kind, namespace, name);
         return Draft.of(ref, new SavedDocument(ref, yaml, false), null);
+    }
+
+    @Test
+    void shortDocumentsWithManyStagesOrPartitionsFitASmallHeap() {
+        List<String> stages = IntStream.range(0, 100).mapToObj(i -> "{name: s" + i + "}").toList();
+        List<Draft> drafts = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            drafts.add(draft("Stream", "shop", "s" + i, "spec: {partitions: 400}"));
+            drafts.add(draft("Pipeline", "shop", "p" + i, "spec: {input: s0, stages: " + stages + "}"));
+        }
+        int count = 0;
+        for (var set : new ChangeSets(drafts, Draft::document, Map.of()).sets) {
+            var file = new SourceFile("set", set.files().getFirst().text());
+            var documents = DdlParser.parse(List.of(file)).documents();
+            assertThat(documents.stream().mapToLong(ChangeHeap::ofNew).sum())
+                    .isLessThan(ChangeHeap.limit(128 << 20));
+            count += documents.size();
+        }
+        assertThat(count).isEqualTo(drafts.size());
     }
 
     @Test
