@@ -9,6 +9,7 @@ import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.machine.HeapNeed;
+import io.hadron.core.cluster.planner.ChangeHeap;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.planner.StreamDefaults;
@@ -96,10 +97,11 @@ public final class MissingFollowers {
             List<QualifiedName> mirrors, StreamDefaults defaults, long timeMs) {
         Map<ObjectRef, String> open =
                 documents.missing(mirrors.stream().map(MissingFollowers::ref).toList());
+        int most = MOST_AT_ONCE;
         while (!open.isEmpty()) {
             Map<String, ObjectRef> tried = new LinkedHashMap<>();
             List<SourceFile> files = new ArrayList<>();
-            for (var document : open.entrySet().stream().limit(MOST_AT_ONCE).toList()) {
+            for (var document : open.entrySet().stream().limit(most).toList()) {
                 tried.put(document.getKey().toString(), document.getKey());
                 files.add(new SourceFile(document.getKey().toString(), document.getValue()));
             }
@@ -119,6 +121,12 @@ public final class MissingFollowers {
                     // Another version may print the same document with other words.
                     open.keySet().removeAll(tried.values());
                 }
+            }
+            // A change set that is too large for the heap says nothing about its documents.
+            if (tried.size() > 1
+                    && problems.stream().anyMatch(each -> each.advice().equals(ChangeHeap.ADVICE))) {
+                most = tried.size() / 2;
+                continue;
             }
             for (Problem problem : problems) {
                 ObjectRef named = tried.get(problem.place().file());
