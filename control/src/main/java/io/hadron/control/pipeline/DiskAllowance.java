@@ -1,6 +1,7 @@
 package io.hadron.control.pipeline;
 
 import io.hadron.control.shard.HeapAccount;
+import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject;
 import io.hadron.core.pipeline.view.PipelineView;
@@ -32,7 +33,10 @@ final class DiskAllowance {
     private static long bytes(PipelineWriter writer) {
         SchemaObject.NamespaceInfo namespace =
                 writer.metadata().namespace(writer.partition.place().name().namespace());
-        return namespace == null || namespace.maxDisk() == null
+        // A rolling restart must stop no pipeline. The upgrade lists those that it concerns.
+        return namespace == null
+                        || namespace.maxDisk() == null
+                        || writer.metadata().featureLevel() < FeatureLevel.SAFE_DEFAULTS
                 ? NO_QUOTA
                 : Math.max(LEAST_BYTES, namespace.maxDisk().bytes());
     }
@@ -54,8 +58,13 @@ final class DiskAllowance {
         long allowed = bytes(writer);
         HeapAccount.Payloads all =
                 allowed == NO_QUOTA ? null : writer.partition.heap().namespacePayloads();
-        if (all == null || all.historyBytes() <= allowed || grownToBytes < 0) {
+        if (all == null || grownToBytes < 0) {
             grownToBytes = own;
+            return Integer.MAX_VALUE;
+        }
+        if (all.historyBytes() <= allowed) {
+            // The namespace's sum may lack the instances that have just ended.
+            grownToBytes = Math.min(own, Math.max(grownToBytes, allowed));
             return Integer.MAX_VALUE;
         }
         long most = Math.max(grownToBytes, allowed / Math.max(1, all.pipelines()));

@@ -7,6 +7,8 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.MirrorSpec;
+import io.hadron.core.model.NamespaceName;
+import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.OnUnknown;
@@ -35,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the stored objects that behave differently from {@link FeatureLevel#SAFE_DEFAULTS} on. */
 final class ChangedDefaults {
-    static final List<String> KINDS = List.of("Stream", "Group", "Pipeline", "Connector");
+    static final List<String> KINDS = List.of("Namespace", "Stream", "Group", "Pipeline", "Connector");
 
     private enum Rule {
         UNKNOWN_OUTCOMES(
@@ -83,6 +85,9 @@ final class ChangedDefaults {
         GROWING_REPLICAS(
                 "the stream gains replicas up to cluster.defaultReplicas, or three, as soon as there are enough nodes",
                 "write its replicas again, after the upgrade"),
+        DISK_ALLOWANCE(
+                "the namespace's disk quota also bounds the events and outputs of open instances, and the history",
+                "raise quota.disk of the namespace, before the upgrade"),
         UNCHECKED(
                 "the effect is unknown, since this version cannot read the document",
                 "compare the document with the changelog");
@@ -98,6 +103,7 @@ final class ChangedDefaults {
 
     private final Map<ObjectRef, Spec> specs = new TreeMap<>();
     private final Set<QualifiedName> called = new HashSet<>();
+    private final Set<String> withDiskQuota = new HashSet<>();
     private final Map<Rule, Set<String>> found = new EnumMap<>(Rule.class);
 
     private ChangedDefaults() {}
@@ -108,6 +114,7 @@ final class ChangedDefaults {
                 .filter(info -> KINDS.contains(info.ref().kind()))
                 .filter(info -> !Owned.isOwned(info.ref().name()))
                 .filter(info -> !info.ref().namespace().startsWith("_"))
+                .filter(info -> !info.ref().name().equals(NamespaceName.SYSTEM.value()))
                 .forEach(all::read);
         all.specs.forEach(all::check);
         List<BehaviourChange> changes = new ArrayList<>();
@@ -152,7 +159,11 @@ final class ChangedDefaults {
             add(Rule.GROWING_REPLICAS, name);
         }
         for (DesiredObject document : parsed) {
-            specs.put(document.ref(), document.spec());
+            if (!(document.spec() instanceof NamespaceSpec namespace)) {
+                specs.put(document.ref(), document.spec());
+            } else if (namespace.maxDisk() != null) {
+                withDiskQuota.add(info.ref().name());
+            }
             if (document.spec() instanceof StreamSpec stream
                     && stream.mirror() instanceof MirrorSpec.Linked) {
                 add(Rule.FOLLOWERS, name);
@@ -218,6 +229,7 @@ final class ChangedDefaults {
                                 .anyMatch(stage -> !stage.streams().isEmpty()),
                 Rule.CANCELLED_OUTPUTS,
                 ref);
+        addIf(withDiskQuota.contains(ref.namespace()), Rule.DISK_ALLOWANCE, ref);
         addIf(!pipeline.unique(), Rule.REPEATED_TRIGGERS, ref);
         addIf(
                 !pipeline.triggers().isEmpty()

@@ -138,6 +138,19 @@ class ChangedDefaultsTest {
     }
 
     @Test
+    void aPipelineIsNamedIfItsNamespaceHasADiskQuota() {
+        ObjectInfo pipeline = object("Pipeline", "p", "input: in, unique: key, stages: [{name: a}]");
+        assertThat(ChangedDefaults.of(List.of(object("Namespace", "default", ""), pipeline)))
+                .noneMatch(change -> change.keep().contains("quota"));
+        assertThat(
+                        ChangedDefaults.of(
+                                List.of(object("Namespace", "default", "quota: {disk: 1GiB}"), pipeline)))
+                .filteredOn(change -> change.keep().contains("quota"))
+                .singleElement()
+                .satisfies(change -> assertThat(change.objects()).containsExactly("Pipeline/default/p"));
+    }
+
+    @Test
     void anUnreadableDocumentDoesNotPassAsUnchanged() {
         assertThat(ChangedDefaults.of(List.of(object("Group", "g", "stream: s, newer: 1"))))
                 .singleElement()

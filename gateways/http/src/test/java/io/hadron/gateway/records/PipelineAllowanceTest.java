@@ -12,12 +12,14 @@ import org.junit.jupiter.api.Test;
 class PipelineAllowanceTest {
     private static final int EVENTS = 90;
 
-    private final TestStream stream = TestStream.of("");
+    private final TestStream stream = TestStream.of("partitions: 1");
     private final TestNode node = stream.node();
     private final String lab = stream.namespace();
 
-    @Test
-    void largeEventsWaitInTheirStreamUntilTheQuotaIsRaised() {
+    private final String route = "/pipelines/" + lab + "/p";
+
+    /** Lets a pipeline whose instances sleep read more than its allowance of 64 MiB. */
+    private void start(String sleep) {
         for (int i = 0; i < EVENTS; i++) {
             stream.post("timeout=1m", "application/octet-stream", new byte[1_000_000]).ok();
         }
@@ -27,9 +29,28 @@ class PipelineAllowanceTest {
                 """
                 kind: Pipeline
                 metadata: {name: p}
-                spec: {input: s, start: first, stages: [{name: a, await: {timeout: 1h}}]}
-                """);
-        String route = "/pipelines/" + lab + "/p";
+                spec: {input: s, start: first, stages: [{name: a, await: {timeout: %s}}]}
+                """
+                        .formatted(sleep));
+    }
+
+    @Test
+    void theOldestEndedInstancesMakeRoomForNewOnes() {
+        start("1s");
+
+        Patience.await().until(() -> statusOfInstance(EVENTS - 1) == 200);
+        Patience.await().until(() -> node.http().get(route).ok().path("open").asInt() == 0);
+        Patience.await().until(() -> statusOfInstance(0) == 404);
+        assertThat(statusOfInstance(EVENTS / 2)).isEqualTo(200);
+    }
+
+    private int statusOfInstance(int offset) {
+        return node.http().get(route + "/instances/0/" + offset).status();
+    }
+
+    @Test
+    void largeEventsWaitInTheirStreamUntilTheQuotaIsRaised() {
+        start("1h");
 
         var held =
                 Patience.await()
