@@ -2,6 +2,7 @@ package io.hadron.server.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.hadron.core.cluster.MetadataView;
 import io.hadron.storage.DurableFile;
 import io.hadron.storage.StoreClosedException;
 import io.hadron.storage.rocksdb.RocksStore;
@@ -13,6 +14,7 @@ import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,12 +54,13 @@ final class ErasureSchedule implements Runnable {
     }
 
     /** Closing the store ends a run. */
-    static void start(Path data, RocksStore store, ScheduledExecutorService timer) {
+    static void start(Path data, RocksStore store, Supplier<MetadataView> metadata, ScheduledExecutorService timer) {
+        Erasure erasure = () -> store.eraseDeleted(new ErasureScope(metadata.get(), store)::of);
         Executor thread = run -> Thread.ofPlatform().name("hadron-erase").daemon().start(run);
         var _ =
                 timer.scheduleWithFixedDelay(
                         new ErasureSchedule(
-                                data, store::eraseDeleted, InstantSource.system(), thread),
+                                data, erasure, InstantSource.system(), thread),
                         CHECK_SECONDS,
                         CHECK_SECONDS,
                         TimeUnit.SECONDS);

@@ -55,6 +55,18 @@ public final class DiskSpaceMonitor {
         return freeBytes;
     }
 
+    /** Whether the node would still take new data with this much less free space. */
+    public boolean hasRoom(long bytes) {
+        return freeBytes - bytes >= space.fullBelow();
+    }
+
+    public void requireRoom(long bytes) throws IOException {
+        if (!hasRoom(bytes)) {
+            throw new IOException(
+                    dir + " needs " + ((space.fullBelow() + bytes) >> 20) + " MiB of free space");
+        }
+    }
+
     /**
      * Checks the free space, reports a changed level, and refills the ballast file if there is
      * enough space.

@@ -41,9 +41,9 @@ public record StorePaths(Path dir, Path database) {
         return dir.resolve("payloads");
     }
 
-    /** The live bytes of each payload file when its other bytes were last erased. */
-    public Path erased() {
-        return dir.resolve("erased");
+    /** A note for each payload file and blob file, with the control groups in it. */
+    public Path erasureNotes() {
+        return dir.resolve("erasure");
     }
 
     /** The copy that is about to replace a payload file. */

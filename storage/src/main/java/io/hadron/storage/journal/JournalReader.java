@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the frames of the journal after a stop. Changes nothing. */
+/** Reads the frames of a stopped journal, or of a finished file. Changes nothing. */
 public final class JournalReader implements AutoCloseable {
     private static final int WINDOW_BYTES = 128 << 10;
 
@@ -76,14 +76,24 @@ public final class JournalReader implements AutoCloseable {
 
     /** Returns the commit that follows a position, or null. Does not check its large batches. */
     public @Nullable Commit next(JournalPosition at) throws IOException {
+        return next(at, false);
+    }
+
+    private @Nullable Commit next(JournalPosition at, boolean evenIfCut) throws IOException {
         JournalFrame frame = header(at);
         if (frame == null || !frame.at().equals(at)) {
             return null;
         }
         ByteBuffer changes = read(at.file(), frame.changesAt(), (int) frame.changes().bytes());
-        return JournalFrame.Part.of(List.of(changes)).equals(frame.changes())
+        boolean cut = evenIfCut && changes.remaining() < frame.changes().bytes();
+        return cut || JournalFrame.Part.of(List.of(changes)).equals(frame.changes())
                 ? new Commit(frame, changes)
                 : null;
+    }
+
+    /** Also returns a commit whose changes the end of the file cuts short. They are unchecked. */
+    public @Nullable Commit nextEvenIfCut(JournalPosition at) throws IOException {
+        return next(at, true);
     }
 
     public boolean hasWholePayloads(JournalFrame frame) throws IOException {

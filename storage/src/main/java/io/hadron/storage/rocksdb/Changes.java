@@ -33,6 +33,10 @@ final class Changes implements AutoCloseable {
                 throws RocksDBException;
     }
 
+    interface KeyVisitor {
+        void visit(byte kind, byte family, ByteBuffer key);
+    }
+
     void put(byte family, byte[] key, byte[] value) {
         begin(PUT, family, key, value.length).put(value);
     }
@@ -90,6 +94,20 @@ final class Changes implements AutoCloseable {
                     key.limit(valueAt).position(at + HEAD_BYTES),
                     value.limit(end).position(valueAt));
             at = end;
+        }
+    }
+
+    /** Like {@link #forEach}, but for changes that may be cut short, and without their values. */
+    static void forEachKey(ByteBuffer encoded, KeyVisitor visitor) {
+        for (long at = encoded.position(); at + HEAD_BYTES <= encoded.limit(); ) {
+            int head = (int) at;
+            long keyBytes = Integer.toUnsignedLong(encoded.getInt(head + 2));
+            long valueAt = at + HEAD_BYTES + keyBytes;
+            if (valueAt <= encoded.limit()) {
+                ByteBuffer key = encoded.slice(head + HEAD_BYTES, (int) keyBytes);
+                visitor.visit(encoded.get(head), encoded.get(head + 1), key);
+            }
+            at = valueAt + Integer.toUnsignedLong(encoded.getInt(head + 6));
         }
     }
 

@@ -4,7 +4,6 @@ import io.hadron.storage.SpaceState;
 import io.hadron.storage.StoreClosedException;
 import io.hadron.storage.files.DiskSpaceMonitor;
 import io.hadron.storage.journal.PayloadFile;
-import io.hadron.storage.journal.PayloadPointer;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -200,7 +199,7 @@ final class FileKeeper {
         reclaimer.drop();
     }
 
-    List<PayloadPointer> liveBatches(PayloadFile file) throws RocksDBException {
+    List<PayloadReclaimer.Place> liveBatches(PayloadFile file) throws RocksDBException {
         return reclaimer.liveBatches(file);
     }
 

@@ -1,32 +1,23 @@
 package io.hadron.storage.rocksdb;
 
-import io.hadron.storage.DurableFile;
 import io.hadron.storage.files.DiskSpaceMonitor;
 import io.hadron.storage.files.StorePaths;
+import io.hadron.storage.journal.JournalFrame;
+import io.hadron.storage.journal.JournalReader;
 import io.hadron.storage.journal.PayloadFile;
-import io.hadron.storage.journal.PayloadPointer;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.rocksdb.RocksDBException;
 
 /**
- * Replaces finished payload files with copies that have only the live batches, at their old places,
- * and zeros between them. A file is copied once for its frames, which hold small batches and
- * states, and again only after it has lost a batch.
+ * Replaces each finished payload file that holds a deleted value, as a large batch or in a frame's
+ * changes. The copy has only the live batches, at their old places, and holes between them.
  *
  * <p>A {@link Relocation} cannot do this. It puts the batches among new frames, whose values are
  * soon deleted too.
@@ -36,133 +27,109 @@ record PayloadEraser(
         StorePaths paths,
         CommitWriter writer,
         FileKeeper keeper,
-        DiskSpaceMonitor space) {
-    private static final int BUFFER_BYTES = 256 << 10;
+        DiskSpaceMonitor space,
+        ErasureNotes notes) {
     private static final long SYNC_BYTES = 4 << 20;
 
     /** A file that cannot be copied does not hold up the others, and fails the run at its end. */
     void run(BooleanSupplier stopping) throws RocksDBException, IOException, InterruptedException {
         Files.deleteIfExists(paths.erasureDraft());
-        if (!EndOfFile.when(writer, _ -> true)) {
+        if (stopping.getAsBoolean() || !EndOfFile.when(writer, _ -> true)) {
             throw new RocksDBException("the writer has stopped");
         }
-        List<PayloadFile> sealed = engine.payloads().sealed();
+        PayloadFiles files = engine.payloads();
+        List<PayloadFile> sealed = files.sealed();
         engine.checkpoint(); // no replay needs their frames any more
         keeper.dropDeadFiles();
-        Map<Long, Long> known = readErased();
-        Map<Long, Long> erased = new TreeMap<>();
         IOException failure = null;
         for (PayloadFile file : sealed) {
-            long bytes = known.getOrDefault(file.number(), -1L);
+            files.keepFromReuse(file.number());
             try {
-                bytes = stopping.getAsBoolean() ? bytes : erase(file, bytes);
+                if (!stopping.getAsBoolean() && files.has(file)) {
+                    erase(file);
+                }
             } catch (IOException | RocksDBException e) {
                 Files.deleteIfExists(paths.erasureDraft());
-                if (engine.payloads().has(file)) {
+                if (files.has(file)) {
                     failure = new IOException("payload file " + file.number() + ": " + e, e);
                 }
+            } finally {
+                files.keepFromReuse(0);
             }
-            erased.put(file.number(), bytes);
         }
-        writeErased(erased);
         if (failure != null) {
             throw failure;
         }
     }
 
-    /**
-     * Returns the live bytes of the file, which only ever fall.
-     *
-     * @param erasedAt its live bytes when it was last copied
-     */
-    private long erase(PayloadFile file, long erasedAt) throws RocksDBException, IOException {
-        List<PayloadPointer> live = keeper.liveBatches(file);
-        long bytes = live.stream().mapToLong(PayloadPointer::size).sum();
-        if (bytes == erasedAt || !engine.payloads().has(file)) {
-            return bytes;
+    private void erase(PayloadFile file) throws RocksDBException, IOException {
+        Path path = engine.payloads().path(file.number());
+        FileNotes before = notes.of(path, () -> scan(file));
+        boolean deleted = notes.hasDeleted(before);
+        if (!deleted && !notes.mayHaveReplaced(before)) {
+            return;
         }
-        if (space.freeBytes() < 2 * file.end()) {
-            throw new IOException("the disk has no room for the copy of a payload file");
+        List<PayloadReclaimer.Place> live = keeper.liveBatches(file);
+        FileNotes after = new FileNotes();
+        live.forEach(batch -> after.addBatch(ByteBuffer.wrap(batch.key())));
+        after.copiedBytes = live.stream().mapToLong(batch -> batch.pointer().size()).sum();
+        if (!deleted && after.copiedBytes == before.copiedBytes) {
+            return;
         }
-        try (Copy copy = new Copy(engine.payloads().path(file.number()), paths.erasureDraft())) {
-            for (PayloadPointer batch : live) {
-                copy.until(batch.position(), false);
-                copy.until(batch.position() + batch.size(), true);
-            }
-            copy.until(file.end(), false);
-            copy.sync();
+        space.requireRoom(file.end());
+        copy(file, live);
+        CommitLog commits = writer.commitLog();
+        if (commits.written() > commits.synced()) {
+            commits.sync(); // a power cut must not bring back a batch that the copy lacks
         }
-        writer.commitLog().sync(); // a power cut must not bring a deleted batch back
         keeper.replace(file, paths.erasureDraft());
-        return bytes;
+        notes.save(path, after);
     }
 
-    private Map<Long, Long> readErased() throws IOException {
-        Map<Long, Long> erased = new TreeMap<>();
-        if (Files.exists(paths.erased())) {
-            ByteBuffer pairs = ByteBuffer.wrap(Files.readAllBytes(paths.erased()));
-            while (pairs.remaining() >= 2 * Long.BYTES) {
-                erased.put(pairs.getLong(), pairs.getLong());
+    /** After a restart, a file ends with the block of its last batch, within a frame. */
+    private FileNotes scan(PayloadFile file) throws RocksDBException, IOException {
+        FileNotes found = new FileNotes();
+        engine.payloads()
+                .table()
+                .forEach(file.number(), row -> found.addBatch(row.group(), row.first()));
+        long end = 0;
+        try (JournalReader reader = new JournalReader(paths.payloads())) {
+            JournalFrame first = reader.first(file.number());
+            JournalReader.Commit commit =
+                    first != null && first.at().file() == file.number() ? reader.nextEvenIfCut(first.at()) : null;
+            while (commit != null) {
+                Changes.forEachKey(commit.changes(), found::addChange);
+                JournalFrame frame = commit.frame();
+                end = frame.end();
+                commit = frame.last() ? null : reader.nextEvenIfCut(frame.after());
             }
         }
-        return erased;
-    }
-
-    private void writeErased(Map<Long, Long> erased) throws IOException {
-        ByteBuffer pairs = ByteBuffer.allocate(erased.size() * 2 * Long.BYTES);
-        erased.forEach((file, bytes) -> pairs.putLong(file).putLong(bytes));
-        DurableFile.replace(paths.erased(), pairs.array());
+        if (end < file.end()) {
+            found.addUnknown(); // the file is damaged, or older than the journal
+        }
+        return found;
     }
 
     /** Syncs in small steps, and leaves the disk to the commits for half of the time. */
-    private static final class Copy implements AutoCloseable {
-        private final byte[] part = new byte[BUFFER_BYTES];
-        private final DataInputStream in;
-        private final FileOutputStream target;
-        private final OutputStream out;
-        private long at;
-        private long synced;
-
-        Copy(Path from, Path to) throws IOException {
-            FileInputStream source = new FileInputStream(from.toFile());
-            in = new DataInputStream(new BufferedInputStream(source, BUFFER_BYTES));
-            try {
-                target = new FileOutputStream(to.toFile());
-            } catch (IOException e) {
-                source.close();
-                throw e;
-            }
-            out = new BufferedOutputStream(target, BUFFER_BYTES);
-        }
-
-        void until(long end, boolean live) throws IOException {
-            while (at < end) {
-                int count = (int) Math.min(part.length, end - at);
-                in.readFully(part, 0, count);
-                if (!live) {
-                    Arrays.fill(part, 0, count, (byte) 0);
-                }
-                out.write(part, 0, count);
-                at += count;
-                if (at - synced >= SYNC_BYTES) {
-                    long start = System.nanoTime();
-                    sync();
+    private void copy(PayloadFile file, List<PayloadReclaimer.Place> live) throws IOException {
+        try (RandomAccessFile out = new RandomAccessFile(paths.erasureDraft().toFile(), "rw")) {
+            out.setLength(file.end());
+            long unsynced = 0;
+            long start = System.nanoTime();
+            for (PayloadReclaimer.Place place : live) {
+                byte[] batch = new byte[place.pointer().size()];
+                engine.payloads().readOnce(place.pointer(), ByteBuffer.wrap(batch));
+                out.seek(place.pointer().position());
+                out.write(batch);
+                unsynced += batch.length;
+                if (unsynced >= SYNC_BYTES) {
+                    out.getChannel().force(false);
                     LockSupport.parkNanos(System.nanoTime() - start);
+                    unsynced = 0;
+                    start = System.nanoTime();
                 }
             }
-        }
-
-        void sync() throws IOException {
-            out.flush();
-            target.getFD().sync();
-            synced = at;
-        }
-
-        @Override
-        public void close() throws IOException {
-            try (in) {
-                out.close();
-            }
+            out.getChannel().force(true);
         }
     }
 }

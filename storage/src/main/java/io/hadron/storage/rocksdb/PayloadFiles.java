@@ -67,6 +67,7 @@ final class PayloadFiles implements AutoCloseable {
     private long nextNumber = 1;
 
     private final AtomicLong drops = new AtomicLong();
+    private volatile long keptFromReuse;
 
     private final PayloadFileReader cached;
     private final PayloadFileReader direct;
@@ -271,7 +272,7 @@ final class PayloadFiles implements AutoCloseable {
         sealedBytes.addAndGet(-file.end());
         Path path = path(file.number());
         boolean fits = file.end() >= policy.fileBytes() / 2 && file.end() <= 2 * policy.fileBytes();
-        if (spare && fits && GradualFileDeleter.hasOneName(path)) {
+        if (spare && fits && file.number() != keptFromReuse && GradualFileDeleter.hasOneName(path)) {
             Path renamed =
                     Files.move(path, spares.path(file.number()), StandardCopyOption.ATOMIC_MOVE);
             // Closing waits for the reads that are under way.
@@ -298,10 +299,24 @@ final class PayloadFiles implements AutoCloseable {
             return;
         }
         drops.incrementAndGet();
-        Path path = Files.move(copy, path(file.number()), StandardCopyOption.ATOMIC_MOVE);
-        cached.close(file);
-        direct.close(file);
-        DurableFile.syncFolder(path);
+        Path path = path(file.number());
+        try (GradualFileDeleter slow = GradualFileDeleter.prepare(path)) {
+            Files.move(copy, path, StandardCopyOption.ATOMIC_MOVE);
+            cached.close(file);
+            direct.close(file);
+            DurableFile.syncFolder(path); // until then, a power cut may bring the old file back
+            if (slow != null) {
+                slow.shrink();
+            }
+        }
+    }
+
+    /**
+     * Keeps one file from becoming a spare; 0 for none. A read of a file that the journal is
+     * overwriting could leave old blocks in the page cache.
+     */
+    void keepFromReuse(long number) {
+        keptFromReuse = number;
     }
 
     /** Copies a payload to {@code target} at its position, without moving the position. */

@@ -222,17 +222,17 @@ final class PayloadReclaimer {
     }
 
     /** The places of the file's live batches, in their order. Any thread. */
-    List<PayloadPointer> liveBatches(PayloadFile file) throws RocksDBException {
-        List<PayloadPointer> live = new ArrayList<>();
+    List<Place> liveBatches(PayloadFile file) throws RocksDBException {
+        List<Place> live = new ArrayList<>();
         for (PayloadRow row : wanted(file)) {
-            places(row).forEach(place -> live.add(place.pointer()));
+            live.addAll(places(row));
         }
-        live.sort(Comparator.comparingLong(PayloadPointer::position));
+        live.sort(Comparator.comparingLong(place -> place.pointer().position()));
         return live;
     }
 
     /** The place of a batch that is still in the file. */
-    private record Place(byte[] key, PayloadPointer pointer, ByteBuffer head) {}
+    record Place(byte[] key, PayloadPointer pointer, ByteBuffer head) {}
 
     private List<Place> places(PayloadRow row) throws RocksDBException {
         List<Place> places = new ArrayList<>();

@@ -318,8 +318,8 @@ final class Reclaimer {
     private void rewrite() throws RocksDBException {
         long before = Long.MAX_VALUE;
         while (!stopping) {
-            long dead = deadBlobBytes();
-            long all = blobBytes() + property(TABLES);
+            long dead = property(DEAD_IN_BLOBS);
+            long all = property(LIVE_BLOBS) + property(TABLES);
             if (dead <= Math.max(SWEEP_BYTES, (long) (all * REWRITE_SHARE))
                     || dead > before * LEAST_PROGRESS) {
                 return;
@@ -329,22 +329,7 @@ final class Reclaimer {
         }
     }
 
-    long blobBytes() throws RocksDBException {
-        return property(LIVE_BLOBS);
-    }
-
-    long deadBlobBytes() throws RocksDBException {
-        return property(DEAD_IN_BLOBS);
-    }
-
-    /** Rewrites the blob files while any has dead batches, with room for only a part of them. */
-    void rewriteBlobsInSteps() throws RocksDBException {
-        for (int step = 0; step < 2 / REWRITE_PART && deadBlobBytes() > 0; step++) {
-            rewrite(REWRITE_PART);
-        }
-    }
-
-    private synchronized void rewrite(double part) throws RocksDBException {
+    private void rewrite(double part) throws RocksDBException {
         engine.db()
                 .setOptions(
                         engine.log(),

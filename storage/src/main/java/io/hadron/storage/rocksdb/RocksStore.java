@@ -16,6 +16,7 @@ import io.hadron.storage.StoreObserver;
 import io.hadron.storage.StoreOpening;
 import io.hadron.storage.StoreWrite;
 import io.hadron.storage.SyncMode;
+import io.hadron.storage.UserData;
 import io.hadron.storage.files.BootId;
 import io.hadron.storage.files.CommitWitnessFile;
 import io.hadron.storage.files.DiskSpaceMonitor;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -344,19 +346,29 @@ public final class RocksStore implements Store {
     }
 
     /**
-     * Removes everything that is deleted so far from the files. It may take hours, and needs a
+     * Removes users' deleted values from the files. It may take hours, and needs a
      * platform thread that nobody interrupts. One call at a time.
      *
+     * @param userData tells for a control group, also a deleted one, where it has such values
      * @throws IOException if a part is left; the store goes on
      * @throws StoreClosedException if the store closes before the end
      */
-    public void eraseDeleted() throws IOException, InterruptedException {
+    public void eraseDeleted(LongFunction<UserData> userData) throws IOException, InterruptedException {
         uses.acquire();
         try {
             faults.requireNone();
-            new TableEraser(engine, logs, writer, reclaimer, space).run();
-            new PayloadEraser(engine, parts.files(), writer, keeper, space).run(uses::isClosed);
-        } catch (RocksDBException e) {
+            StorePaths paths = parts.files();
+            ErasureNotes notes = new ErasureNotes(paths, logs, userData);
+            notes.prepare();
+            try {
+                TableEraser tables = new TableEraser(engine, logs, writer, reclaimer, space, notes);
+                tables.run();
+                new BlobEraser(tables, paths.database()).run();
+            } finally {
+                // Payload files need less room than tables, and their copies free space.
+                new PayloadEraser(engine, paths, writer, keeper, space, notes).run(uses::isClosed);
+            }
+        } catch (RocksDBException | IOException e) {
             if (!uses.isClosed()) {
                 throw new IOException(e.getMessage(), e);
             }

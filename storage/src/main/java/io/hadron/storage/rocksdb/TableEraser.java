@@ -1,128 +1,109 @@
 package io.hadron.storage.rocksdb;
 
 import io.hadron.storage.LogBounds;
-import io.hadron.storage.SpaceState;
 import io.hadron.storage.files.DiskSpaceMonitor;
-import java.nio.ByteBuffer;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDBException;
 
 /**
- * Removes all deleted values from the tables and blob files of the database, however few they are.
- * It compacts only the keys that can have been deleted. That costs nothing where the lowest level
- * has all of them, so it needs no memory of earlier runs.
+ * Removes deleted values from the tables of the database, however few they are. It compacts only
+ * the keys that can have been deleted. RocksDB skips a range that has no key or deletion above the
+ * lowest level, so this class needs no memory of earlier runs.
  */
 record TableEraser(
         Engine engine,
         LogTable logs,
         CommitWriter writer,
         Reclaimer reclaimer,
-        DiskSpaceMonitor space) {
-    private static final long STEP_BYTES = 1 << 20;
+        DiskSpaceMonitor space,
+        ErasureNotes notes) {
+    /** RocksDB's own steps are six times as large, and its one compaction thread waits for each. */
+    private static final long STEP_BYTES = 256 << 20;
 
-    void run() throws RocksDBException, InterruptedException {
-        deleteTrimmed();
-        engine.flushMemtables();
-        compactLogs();
-        reclaimer.compact(engine.state(), Keys.group(0), Keys.group(Long.MAX_VALUE));
-        if (reclaimer.deadBlobBytes() == 0) {
-            return;
-        }
-        if (space.state() == SpaceState.OK && space.freeBytes() > 2 * reclaimer.blobBytes()) {
-            emptyBlobFiles();
-        } else {
-            reclaimer.rewriteBlobsInSteps();
-        }
-    }
+    /** A step also rewrites the tables below its own, which are about ten times as large. */
+    static final long ROOM_BYTES = 1 << 30;
 
-    private void deleteTrimmed() throws RocksDBException, InterruptedException {
-        List<Long> trimmed = new ArrayList<>();
-        for (long group : logs.groups()) {
-            long lowMark = bounds(group).lowMark();
-            if (lowMark > 0) {
-                try (LogCursor cursor = LogCursor.ofKeys(engine, group, 0, lowMark)) {
-                    if (cursor.seek(0)) {
-                        trimmed.add(group);
-                    }
-                }
-            }
-        }
-        commit(new TrimmedKeys(trimmed));
-    }
-
-    /** Deleted logs lie between the present ones, and replaced batches anywhere in their log. */
-    private void compactLogs() throws RocksDBException {
-        long from = 0;
-        for (long group : logs.groups()) {
-            StoredLog log = logs.get(group);
-            if (log != null) {
-                long end = log.publishedThinned == null ? log.bounds().lowMark() : Long.MAX_VALUE;
-                if (from < group || end > 0) {
-                    reclaimer.compact(engine.log(), Keys.group(from), Keys.logSeek(group, end));
-                }
-                from = group + 1;
-            }
-        }
-        reclaimer.compact(engine.log(), Keys.group(from), Keys.group(Long.MAX_VALUE));
-    }
+    /** Both ends belong to the range. */
+    record KeyRange(byte[] from, byte[] to) {}
 
     /**
-     * RocksDB rewrites a blob file only together with all older ones, so each run would copy every
-     * blob. A batch moves to a payload file only once.
+     * The ranges are chosen before the flush, and end before later batches. RocksDB flushes again
+     * for each range that a memtable touches.
      */
-    private void emptyBlobFiles() throws RocksDBException, InterruptedException {
-        Map<Long, Long> firstMoved = new TreeMap<>();
+    void run() throws RocksDBException, IOException, InterruptedException {
+        List<KeyRange> ranges = new ArrayList<>();
+        List<Long> trimmed = new ArrayList<>();
+        long next = 0;
         for (long group : logs.groups()) {
-            LogBounds bounds = bounds(group);
-            for (long at = bounds.lowMark(); at < bounds.end() && !reclaimer.isStopping(); ) {
-                List<Relocation.MovedBatch> blobs = new ArrayList<>();
-                at = findBlobs(group, at, bounds.end(), blobs);
-                if (!blobs.isEmpty()) {
-                    firstMoved.putIfAbsent(group, blobs.getFirst().last());
-                    commit(new Relocation(blobs));
+            StoredLog log = logs.get(group);
+            if (log == null) {
+                continue;
+            }
+            if (next < group) {
+                ranges.add(new KeyRange(Keys.group(next), Keys.group(group))); // deleted logs
+            }
+            next = group + 1;
+            LogBounds bounds = log.bounds();
+            long end = log.publishedThinned == null ? bounds.lowMark() : bounds.end();
+            if (end > 0 && notes.isOfUsers(log)) {
+                ranges.add(new KeyRange(Keys.group(group), Keys.logSeek(group, end)));
+                if (hasKeysBelow(group, bounds.lowMark())) {
+                    trimmed.add(group);
                 }
             }
         }
+        ranges.add(new KeyRange(Keys.group(next), Keys.group(Long.MAX_VALUE)));
+        commit(new TrimmedKeys(trimmed));
         engine.flushMemtables();
-        for (Map.Entry<Long, Long> moved : firstMoved.entrySet()) {
-            reclaimer.compact(
-                    engine.log(),
-                    Keys.logSeek(moved.getKey(), moved.getValue()),
-                    Keys.logSeek(moved.getKey(), Long.MAX_VALUE));
+        compact(engine.log(), ranges);
+        compact(engine.state(), List.of(new KeyRange(Keys.group(0), Keys.group(Long.MAX_VALUE))));
+    }
+
+    private boolean hasKeysBelow(long group, long lowMark) throws RocksDBException {
+        if (lowMark == 0) {
+            return false;
+        }
+        try (LogCursor cursor = LogCursor.ofKeys(engine, group, 0, lowMark)) {
+            return cursor.seek(0);
         }
     }
 
-    /** Reads one step of a log, and returns the offset after it. A damaged blob stays. */
-    private long findBlobs(long group, long from, long end, List<Relocation.MovedBatch> blobs)
-            throws RocksDBException {
+    /** Checks the free space before each step, since a compaction on a full disk ends the node. */
+    void compact(ColumnFamilyHandle family, List<KeyRange> ranges)
+            throws RocksDBException, IOException {
+        byte[] name = family.getName();
+        List<LiveFileMetaData> tables = new ArrayList<>(engine.db().getLiveFilesMetaData());
+        tables.removeIf(table -> !Arrays.equals(table.columnFamilyName(), name));
+        tables.sort((a, b) -> Arrays.compareUnsigned(a.smallestKey(), b.smallestKey()));
+        NavigableSet<byte[]> borders = new TreeSet<>(Arrays::compareUnsigned);
         long bytes = 0;
-        try (LogCursor cursor = LogCursor.ofPositions(engine, group, from, end)) {
-            for (boolean found = cursor.seek(from); found; found = cursor.next()) {
-                int size = cursor.readHead();
-                boolean inline = cursor.pointer() == null;
-                if (inline && size >= EngineOptions.BLOB_BYTES && !cursor.isDamaged()) {
-                    ByteBuffer batch = ByteBuffer.allocate(size);
-                    int _ = cursor.copyTo(batch, engine.payloads()::read);
-                    blobs.add(new Relocation.MovedBatch(group, cursor.key(), null, batch));
-                }
-                bytes += inline ? size : EngineOptions.BLOB_BYTES;
-                if (bytes >= STEP_BYTES) {
-                    return cursor.lastOffset() + 1;
-                }
+        for (LiveFileMetaData table : tables) {
+            if (bytes / STEP_BYTES > borders.size()) {
+                borders.add(table.smallestKey());
+            }
+            bytes += table.size();
+        }
+        for (KeyRange range : ranges) {
+            List<byte[]> ends =
+                    new ArrayList<>(borders.subSet(range.from(), false, range.to(), false));
+            ends.add(range.to());
+            byte[] from = range.from();
+            for (byte[] to : ends) {
+                space.requireRoom(Math.min(bytes, ROOM_BYTES));
+                reclaimer.compact(family, from, to);
+                from = to;
             }
         }
-        return end;
     }
 
-    private LogBounds bounds(long group) {
-        StoredLog log = logs.get(group);
-        return log == null ? LogBounds.EMPTY : log.bounds();
-    }
-
-    private void commit(InternalWrite write) throws RocksDBException, InterruptedException {
+    void commit(InternalWrite write) throws RocksDBException, InterruptedException {
         writer.submit(write);
         if (!write.await()) {
             throw new RocksDBException("the writer has stopped");

@@ -2,23 +2,33 @@ package io.hadron.storage.rocksdb;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hadron.fixtures.time.Patience;
 import io.hadron.storage.BatchFrame;
 import io.hadron.storage.Batches;
+import io.hadron.storage.StorageConfig;
+import io.hadron.storage.StorageSpace;
 import io.hadron.storage.StoreOp;
+import io.hadron.storage.UserData;
+import io.hadron.storage.files.StorePaths;
+import io.hadron.storage.journal.PayloadFile;
 import io.hadron.storage.journal.PayloadPolicy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +40,7 @@ class ErasureTest {
     private static final long KEPT = 2;
     private static final long DROPPED = 3;
     private static final long COMPACTED = 4;
+    private static final long ACKS = 5;
     private static final byte[] KEY = {1};
 
     @TempDir Path dir;
@@ -102,7 +113,7 @@ class ErasureTest {
         try (RocksStore store = fixture.create()) {
             fill(store, size);
             if (old) {
-                store.eraseDeleted();
+                erase(store);
             }
             store.checkpoint();
             assertThat(store.getState(KEPT, KEY)).hasSize(size);
@@ -113,7 +124,7 @@ class ErasureTest {
             before = contents(store);
         }
         try (RocksStore store = Fixture.store(fixture.reopen())) {
-            store.eraseDeleted();
+            erase(store);
             awaitErased();
             assertThat(contents(store)).isEqualTo(before);
         }
@@ -130,28 +141,149 @@ class ErasureTest {
         try (RocksStore store = fixture.create()) {
             fill(store, size);
             delete(store);
-            store.eraseDeleted();
+            erase(store);
             awaitErased();
             clean = filesWithBatches(store);
         }
         try (RocksStore store = Fixture.store(fixture.reopen())) {
-            store.eraseDeleted();
+            erase(store);
             assertThat(filesWithBatches(store)).isNotEmpty().isEqualTo(clean);
         }
     }
 
-    /** Maps each file to the time of its last write. */
-    private static Map<Path, Object> filesWithBatches(RocksStore store) throws IOException {
-        Engine engine = store.engine();
-        List<Path> files = new ArrayList<>();
-        engine.payloads().sealed().forEach(file -> files.add(engine.payloads().path(file.number())));
-        engine.db().getLiveFilesMetaData().stream()
-                .filter(table -> new String(table.columnFamilyName(), ISO_8859_1).equals("log"))
-                .forEach(table -> files.add(Path.of(table.path(), table.fileName())));
-        Map<Path, Object> written = new TreeMap<>();
-        for (Path file : files) {
-            written.put(file, Files.getLastModifiedTime(file));
+    @ParameterizedTest
+    @ValueSource(ints = {100, 2_000, 9_000})
+    void aStoreThatDeletesOnlyAcksRewritesNothing(int size) throws Exception {
+        try (RocksStore store = fixture.create()) {
+            fixture.append(store, KEPT, 3, size);
+            fixture.append(store, ACKS, 3, size);
+            fixture.write(
+                    store,
+                    Batches.append(KEPT, 3, 1, 9_000, random),
+                    new StoreOp.PutState(ACKS, KEY, new byte[9_000]));
+            fixture.write(store, new StoreOp.TrimPrefix(ACKS, 2));
         }
-        return written;
+        try (RocksStore store = Fixture.store(fixture.reopen())) {
+            // The file loses its end, and with it a part of the last frame.
+            PayloadFile file = store.engine().payloads().sealed().getFirst();
+            Path path = store.engine().payloads().path(file.number());
+            Patience.await().until(() -> Files.size(path) < file.end() + 4096);
+            Map<Path, Object> before = filesWithBatches(store);
+            List<Path> blobs = fixture.database(".blob");
+            erase(store);
+            assertThat(filesWithBatches(store)).isEqualTo(before);
+            assertThat(fixture.database(".blob")).isEqualTo(blobs);
+        }
+    }
+
+    @Test
+    void retentionRewritesOnlyThePayloadFileAtItsBorder() throws Exception {
+        try (RocksStore store = fixture.create()) {
+            fixture.append(store, TRIMMED, 300, 9_000); // 86 in a file
+            Map<Path, Object> before = payloadFiles(store);
+            fixture.write(store, new StoreOp.TrimPrefix(TRIMMED, 130));
+            erase(store);
+            Map<Path, Object> after = payloadFiles(store);
+            after.keySet().retainAll(before.keySet());
+            assertThat(after).hasSizeGreaterThan(1);
+            after.entrySet().removeAll(before.entrySet());
+            assertThat(after).hasSize(1);
+            assertThat(Fixture.readable(store, TRIMMED)).hasSize(170);
+        }
+    }
+
+    @Test
+    void anOlderBlobFileWithoutDeletedBatchesStays() throws Exception {
+        try (RocksStore store = fixture.create()) {
+            fixture.append(store, KEPT, 3, 2_000);
+            store.checkpoint();
+            List<Path> older = fixture.database(".blob");
+            fixture.write(store, secretBatch(TRIMMED, 2_000));
+            fixture.append(store, KEPT, 3, 2_000);
+            store.checkpoint();
+            fixture.write(store, new StoreOp.TrimPrefix(TRIMMED, 1));
+            erase(store);
+            awaitErased();
+            assertThat(fixture.database(".blob")).isNotEmpty().isEqualTo(older);
+            assertThat(Fixture.readable(store, KEPT)).hasSize(6);
+        }
+    }
+
+    @Test
+    void aFullDiskPutsTheErasureOff() throws Exception {
+        StorageConfig roomy = fixture.config;
+        try (RocksStore store = fixture.create()) {
+            fill(store, 9_000);
+            delete(store);
+        }
+        fixture.config =
+                roomy.withSpace(new StorageSpace(0, 1L << 60, 1L << 60, Duration.ofMillis(20)));
+        try (RocksStore store = Fixture.store(fixture.reopen())) {
+            Map<Path, Object> before = payloadFiles(store);
+            assertThatThrownBy(() -> erase(store)).hasMessageContaining("of free space");
+            assertThat(payloadFiles(store)).isEqualTo(before);
+        }
+        fixture.config = roomy;
+        try (RocksStore store = Fixture.store(fixture.reopen())) {
+            erase(store);
+            awaitErased();
+        }
+        assertThat(fixture.faults).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2_000, 9_000})
+    void neitherAReaderNorAKillFindsALoss(int size, @TempDir Path copies) throws Exception {
+        AtomicBoolean erasing = new AtomicBoolean(true);
+        try (RocksStore store = fixture.create()) {
+            CompletableFuture<Void> reader =
+                    CompletableFuture.runAsync(() -> {
+                        while (erasing.get()) {
+                            assertThat(Fixture.problems(store, KEPT)).isEmpty();
+                        }
+                    });
+            try {
+                for (int round = 1; round <= 3; round++) {
+                    fixture.append(store, TRIMMED, 1, size);
+                    fixture.append(store, KEPT, 5, size);
+                    store.checkpoint();
+                    fixture.write(store, new StoreOp.TrimPrefix(TRIMMED, round));
+                    erase(store);
+                }
+            } finally {
+                erasing.set(false);
+            }
+            reader.join();
+            Files.write(new StorePaths(dir).erasureDraft(), secret(size));
+            try (RocksStore killed = Fixture.store(fixture.killedCopy(copies).reopen())) {
+                assertThat(contents(killed)).isEqualTo(contents(store));
+            }
+            erase(store);
+            awaitErased();
+        }
+    }
+
+    private static void erase(RocksStore store) throws IOException, InterruptedException {
+        store.eraseDeleted(group -> group == ACKS ? UserData.NONE : UserData.LOG_AND_STATE);
+    }
+
+    /** Maps each finished payload file to its inode. */
+    private static Map<Path, Object> payloadFiles(RocksStore store) throws IOException {
+        PayloadFiles payloads = store.engine().payloads();
+        Map<Path, Object> files = new TreeMap<>();
+        for (PayloadFile file : payloads.sealed()) {
+            Path path = payloads.path(file.number());
+            files.put(path, Files.getAttribute(path, "unix:ino"));
+        }
+        return files;
+    }
+
+    /** Adds the tables of the logs, whose names are never used twice. */
+    private static Map<Path, Object> filesWithBatches(RocksStore store) throws IOException {
+        Map<Path, Object> files = payloadFiles(store);
+        store.engine().db().getLiveFilesMetaData().stream()
+                .filter(table -> new String(table.columnFamilyName(), ISO_8859_1).equals("log"))
+                .forEach(table -> files.put(Path.of(table.fileName()), table.size()));
+        return files;
     }
 }

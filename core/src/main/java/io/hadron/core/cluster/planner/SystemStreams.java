@@ -48,6 +48,11 @@ public final class SystemStreams {
         return name.namespace().equals(NamespaceName.SYSTEM);
     }
 
+    /** Returns true for a system stream other than the audit, which names people. */
+    public static boolean isBookkeeping(QualifiedName name) {
+        return List.of(EVENTS, METRICS, TRANSACTIONS, KAFKA_GROUPS).contains(name);
+    }
+
     /** Returns true for a system stream, and for one that a group, connector or job owns. */
     static boolean isOwn(QualifiedName name) {
         return contains(name) || name.name().isOwned();
