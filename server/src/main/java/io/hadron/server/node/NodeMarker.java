@@ -28,6 +28,13 @@ final class NodeMarker {
         if (noted.isEmpty()) {
             return;
         }
+        if (ids(noted).isEmpty()) {
+            throw new NodeStartException(
+                    "node.marker names " + file + ", which holds no node's id",
+                    "Name a file that only this node uses. If the file is damaged, check that "
+                            + data
+                            + " is mounted, and delete the file.");
+        }
         String found = FirstStart.isUnderWay(data) ? "" : ids(read(data.resolve(NodeIdentity.FILE)));
         boolean damaged = found.isEmpty() && Files.exists(data.resolve(SessionWitness.FILE));
         if (!damaged && !found.equals(ids(noted))) {
@@ -49,6 +56,7 @@ final class NodeMarker {
         if (isSet() && read(file).isEmpty()) {
             String text = "cluster=" + identity.cluster() + "\nnode=" + identity.node() + "\n";
             try {
+                Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
                 DurableFile.replace(file, text.getBytes(UTF_8));
             } catch (IOException e) {
                 throw new NodeStartException(

@@ -15,7 +15,7 @@ class NodeMarkerTest {
     @Test
     void aMissingMountIsRefusedUntilTheOperatorDeletesTheMarker() throws Exception {
         Path data = machine.resolve("data");
-        Path marker = machine.resolve("id");
+        Path marker = machine.resolve("hadron-node/id");
         try (var node = new InProcessNode(data)) {
             node.restart("node.marker=" + marker);
             node.stop();
@@ -33,7 +33,10 @@ class NodeMarkerTest {
             node.restart();
             assertThatThrownBy(() -> node.restart("node.data=" + volume))
                     .hasStackTraceContaining("holds another node");
-            assertThatThrownBy(() -> node.restart("node.marker=" + volume.resolve("id")))
+            Files.writeString(marker, "\0\0\0\0");
+            assertThatThrownBy(() -> node.restart("node.data=" + machine.resolve("empty")))
+                    .hasStackTraceContaining("holds no node's id");
+            assertThatThrownBy(() -> node.restart("node.data=" + volume, "node.marker=" + volume.resolve("id")))
                     .hasStackTraceContaining("must lie outside node.data");
         }
     }
