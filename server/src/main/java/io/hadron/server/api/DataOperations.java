@@ -50,7 +50,6 @@ import io.hadron.server.api.Operation.Unary;
 import io.hadron.server.api.access.Needs;
 import io.hadron.server.api.access.Right;
 import io.hadron.server.api.calls.RequestFailure;
-import io.hadron.server.api.group.SettleParser;
 
 /** The operations of applications. */
 public final class DataOperations {
@@ -138,7 +137,7 @@ public final class DataOperations {
 
     /** Works only on the caller's own channel, which ends when the caller loses its rights. */
     public static final Unary<SettleRequest, SettleResponse> SETTLE =
-            TABLE.row("SETTLE", SettleParser.INSTANCE)
+            TABLE.row("SETTLE", SettleRequest.parser())
                     .needs(Needs.EVERY_CALLER)
                     .unaudited()
                     .atOnce((node, call) -> node.consume.settle(call));

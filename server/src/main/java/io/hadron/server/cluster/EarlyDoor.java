@@ -1,6 +1,7 @@
 package io.hadron.server.cluster;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.hadron.control.session.Failures;
@@ -147,7 +148,10 @@ final class EarlyDoor implements AutoCloseable {
 
     private void serve(Socket guest, DataInputStream in, boolean admitted)
             throws IOException, FrameException {
-        Hello hello = header(WireCall.read(in, MAX_FRAME_BYTES), Hello.parser());
+        Hello hello =
+                header(
+                        WireCall.read(in, MAX_FRAME_BYTES),
+                        DiscardUnknownFieldsParser.wrap(Hello.parser()));
         if (!hello.getClientName().equals(WireCall.CLIENT)) {
             return;
         }

@@ -1,9 +1,14 @@
 package io.hadron.server.network;
 
+import io.hadron.control.session.Failures;
 import io.hadron.control.share.Shares;
 import io.hadron.control.share.Team;
+import io.hadron.proto.ErrorCode;
+import io.hadron.proto.wire.Failure;
 import io.hadron.server.quota.Seat;
 import java.net.SocketAddress;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +23,10 @@ final class ClientShare {
     private final Seat seat;
     private final InboundBudget.Account account;
     private final Shares calls;
+
+    /** By correlation: the heap for a decoded header, until its request is answered. */
+    private final Map<Long, Long> headers = new HashMap<>();
+
     private Team caller = Team.UNLIMITED;
     private int counted;
 
@@ -75,7 +84,36 @@ final class ClientShare {
         return null;
     }
 
-    synchronized void endCall(int open) {
+    /** Takes the heap for decoding the header of a request. Returns the refusal, or null. */
+    synchronized @Nullable Failure takeHeap(long correlation, long bytes) {
+        if (bytes <= HeaderHeap.FREE_BYTES) {
+            return null;
+        }
+        Shares heap = context.headers();
+        if (heap.tryTake(caller, bytes)) {
+            headers.merge(correlation, bytes, Long::sum);
+            return null;
+        }
+        if (Shares.allows(caller, bytes, bytes, heap.limit())) {
+            return Failures.builder(
+                            ErrorCode.OVERLOADED, heap.refusal(caller, "bytes of heap for requests"))
+                    .setAdvice("Send fewer large requests at a time, or raise HADRON_HEAP.")
+                    .build();
+        }
+        String message =
+                "the request has too many fields: they need %s MiB of heap, and the node has %s MiB for all requests"
+                        .formatted(Math.ceilDiv(bytes, 1L << 20), heap.limit() >> 20);
+        return Failures.builder(ErrorCode.FRAME_TOO_LARGE, message)
+                .setAdvice("Send it in parts, or raise HADRON_HEAP.")
+                .build();
+    }
+
+    /** A response or an error was written. */
+    synchronized void answered(long correlation, int open) {
+        Long heap = headers.isEmpty() ? null : headers.remove(correlation);
+        if (heap != null) {
+            context.headers().give(caller, heap);
+        }
         if (counted > 0 && open <= counted - STEP) {
             counted -= STEP;
             calls.give(caller, STEP);
@@ -86,6 +124,8 @@ final class ClientShare {
         seat.leave();
         calls.give(caller, counted);
         counted = 0;
+        headers.values().forEach(bytes -> context.headers().give(caller, bytes));
+        headers.clear();
         caller = Team.UNLIMITED;
     }
 }

@@ -1,5 +1,7 @@
 package io.hadron.server.network;
 
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.Parser;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.OutOfBuffersException;
 import io.hadron.core.text.Plural;
@@ -9,6 +11,7 @@ import io.hadron.proto.frame.FrameCodec;
 import io.hadron.proto.frame.FrameException;
 import io.hadron.proto.frame.FrameHead;
 import io.hadron.proto.frame.FrameKind;
+import io.hadron.proto.frame.FrameLayout;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
@@ -20,6 +23,7 @@ import io.hadron.proto.wire.TxBatch;
 import io.hadron.proto.wire.TxRequest;
 import io.hadron.server.quota.ConnectionQuota;
 import io.netty.buffer.ByteBuf;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
@@ -35,6 +39,10 @@ final class FrameDispatch implements FrameSink {
     private static final Logger LOG = LoggerFactory.getLogger(FrameDispatch.class);
     private static final int SMALL_FRAME_BYTES = 1024;
     private static final int RESULT_HEAD_BYTES = 64 << 10;
+
+    /** A HELLO needs no credentials, and its unknown fields would take a hundred times their size. */
+    private static final Parser<Hello> HELLO_PARSER =
+            DiscardUnknownFieldsParser.wrap(Hello.parser());
 
     private final NetworkContext context;
     private final ClientSession session;
@@ -177,6 +185,12 @@ final class FrameDispatch implements FrameSink {
         if (method == null || method == Method.CLOSE) {
             return Failures.of(ErrorCode.UNKNOWN_METHOD, "method " + head.method());
         }
+        if (head.headerBytes() > HeaderHeap.SMALL_HEADER_BYTES) {
+            Failure refusal = takeHeap(method, head, headBytes);
+            if (refusal != null) {
+                return refusal;
+            }
+        }
         boolean large = frameBytes > limits.frameBytes() || payloadBytes > limits.batchBytes();
         OptionalLong target = large ? targetOf(method, head, headBytes) : OptionalLong.empty();
         if (target.isPresent()) {
@@ -227,6 +241,19 @@ final class FrameDispatch implements FrameSink {
                         .build();
     }
 
+    private @Nullable Failure takeHeap(Method method, FrameHead head, ByteBuffer headBytes) {
+        ByteBuffer header = headBytes.slice(FrameLayout.HEADER, head.headerBytes());
+        try {
+            return share.takeHeap(
+                    head.correlation(),
+                    HeaderHeap.of(header, context.handler().headerType(method)));
+        } catch (IOException e) {
+            return Failures.of(
+                    ErrorCode.INVALID_REQUEST,
+                    method + ": header is not a valid message: " + e.getMessage());
+        }
+    }
+
     /**
      * Returns the partition of a request with exactly one batch, whose stream may allow a larger
      * frame.
@@ -264,7 +291,7 @@ final class FrameDispatch implements FrameSink {
         }
         account.release(reserved);
         switch (head.kind()) {
-            case HELLO -> handshake.hello(FrameCodec.header(headBytes, 0, head, Hello.parser()));
+            case HELLO -> handshake.hello(FrameCodec.header(headBytes, 0, head, HELLO_PARSER));
             case CREDIT -> {
                 Credit credit = FrameCodec.header(headBytes, 0, head, Credit.parser());
                 if (channels.contains(head.correlation())) {
@@ -292,7 +319,8 @@ final class FrameDispatch implements FrameSink {
         if (opensChannel(method)) {
             channels.add(head.correlation(), head.method());
         }
-        context.events().request(method, (int) reserved);
+        int payloadBytes = payload == null ? 0 : payload.readableBytes();
+        context.events().request(method, head.payloadStart() + payloadBytes);
         FrameRequest request =
                 new FrameRequest(
                         session,

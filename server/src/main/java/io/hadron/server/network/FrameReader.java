@@ -172,6 +172,7 @@ final class FrameReader {
             throw new FrameException(
                     "header of " + headerBytes + " bytes is above the frame limit");
         }
+        wanted = account.weigh(wanted, headerBytes);
         stage = Stage.RESERVE;
         return true;
     }

@@ -24,7 +24,11 @@ public final class InboundBudget {
 
     private static final int RESERVE_SHARE = 8;
 
+    /** Headers are on the heap, and may fill this fraction of it before they are decoded. */
+    private static final int HEADER_SHARE = 8;
+
     private final long limit;
+    private final long headerWeight;
     private final Shares shares;
     private final ArrayDeque<Account> line = new ArrayDeque<>();
     private volatile int waiting;
@@ -36,7 +40,12 @@ public final class InboundBudget {
     private volatile Map<Team, Long> stalled = Map.of();
 
     InboundBudget(long limit) {
+        this(limit, Runtime.getRuntime().maxMemory());
+    }
+
+    InboundBudget(long limit, long heapBytes) {
         this.limit = limit;
+        this.headerWeight = Math.ceilDiv(limit, heapBytes / HEADER_SHARE);
         this.shares = new Shares(limit);
     }
 
@@ -111,6 +120,18 @@ public final class InboundBudget {
 
         private Account(long accountLimit) {
             this.accountLimit = accountLimit;
+        }
+
+        /**
+         * Returns the bytes to reserve for a frame. The limit is sized for direct memory, and may
+         * exceed the heap, so a large header counts several times.
+         */
+        long weigh(long frameBytes, int headerBytes) {
+            return headerBytes <= SMALL_BYTES
+                    ? frameBytes
+                    : Math.max(
+                            frameBytes,
+                            Math.min(frameBytes + (headerWeight - 1) * headerBytes, limit / 2));
         }
 
         /**

@@ -34,6 +34,7 @@ public final class NetworkContext {
     private final InboundBudget budget;
     private final Shares seats;
     private final Shares calls = new Shares(Runtime.getRuntime().maxMemory() / HEAP_PER_CALL);
+    private final Shares headers = new Shares(HeaderHeap.limit(Runtime.getRuntime().maxMemory()));
     private final Set<ClientSocket> kafkaSockets = ConcurrentHashMap.newKeySet();
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final Set<Connection> awake = ConcurrentHashMap.newKeySet();
@@ -97,6 +98,11 @@ public final class NetworkContext {
 
     Shares calls() {
         return calls;
+    }
+
+    /** The heap for decoded headers, in bytes. */
+    Shares headers() {
+        return headers;
     }
 
     Set<ClientSocket> kafkaSockets() {

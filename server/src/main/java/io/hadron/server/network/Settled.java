@@ -39,8 +39,10 @@ final class Settled implements Consumer<OutboundFrame> {
             requests.remove(frame.correlation(), 0);
             channels.remove(frame.correlation(), 0);
             events.failed(frame.method(), frame.code());
+        } else {
+            return;
         }
-        share.endCall(requests.size() + channels.size());
+        share.answered(frame.correlation(), requests.size() + channels.size());
     }
 
     private void answered(OutboundFrame frame) {

@@ -1,5 +1,6 @@
 package io.hadron.server.node;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import io.hadron.control.session.Failures;
 import io.hadron.proto.ErrorCode;
 import io.hadron.proto.frame.Method;
@@ -122,6 +123,11 @@ final class GatedHandler implements RequestHandler {
     @Override
     public void credit(Session session, long channel, Credit credit) {
         handler.credit(session, channel, credit);
+    }
+
+    @Override
+    public Descriptor headerType(Method method) {
+        return handler.headerType(method);
     }
 
     @Override

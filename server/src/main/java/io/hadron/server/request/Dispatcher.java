@@ -1,6 +1,9 @@
 package io.hadron.server.request;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import io.hadron.control.session.Caller;
 import io.hadron.control.session.Failures;
@@ -169,6 +172,16 @@ public final class Dispatcher implements RequestHandler {
         ApiConnection connection = connections.get(session.id());
         if (connection != null) {
             connection.grant(channel, credit);
+        }
+    }
+
+    @Override
+    public Descriptor headerType(Method method) {
+        Operation<?> row = Objects.requireNonNull(operations.get(method));
+        try {
+            return ((Message) row.parser().parseFrom(ByteString.EMPTY)).getDescriptorForType();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("every message may be empty", e);
         }
     }
 

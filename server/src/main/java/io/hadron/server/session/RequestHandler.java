@@ -1,5 +1,6 @@
 package io.hadron.server.session;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import io.hadron.proto.frame.Method;
 import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
@@ -29,6 +30,9 @@ public interface RequestHandler {
 
     /** Returns true if these requests open channels that count towards the limit. */
     boolean opensChannel(Method method);
+
+    /** Returns the type of the message in the header of these requests. */
+    Descriptor headerType(Method method);
 
     /** Answers a request; takes it over. */
     void handle(Request request);

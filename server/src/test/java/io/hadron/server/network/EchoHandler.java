@@ -1,5 +1,6 @@
 package io.hadron.server.network;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import io.hadron.control.session.Failures;
 import io.hadron.control.session.Payload;
 import io.hadron.control.share.Team;
@@ -10,6 +11,7 @@ import io.hadron.proto.wire.Credit;
 import io.hadron.proto.wire.Failure;
 import io.hadron.proto.wire.Hello;
 import io.hadron.proto.wire.ProduceResponse;
+import io.hadron.proto.wire.SettleRequest;
 import io.hadron.server.session.HelloAnswer;
 import io.hadron.server.session.Request;
 import io.hadron.server.session.RequestHandler;
@@ -83,6 +85,11 @@ final class EchoHandler implements RequestHandler {
     @Override
     public void credit(Session session, long channel, Credit credit) {
         credits.addAndGet(credit.getAdd());
+    }
+
+    @Override
+    public Descriptor headerType(Method method) {
+        return SettleRequest.getDescriptor();
     }
 
     @Override

@@ -54,7 +54,7 @@ class PortSharesTest {
         int open = fill(lab, LAB, limit);
         assertThat((long) open).isBetween(limit / 8 * 7, limit / 10 * 9);
         while (open > 0) {
-            lab.endCall(--open);
+            lab.answered(0, --open);
         }
         assertThat(context.calls().used()).isZero();
         assertThat(fill(lab, LAB, limit)).isPositive();
