@@ -39,6 +39,9 @@ public final class HeapNeed {
     /** Labels, stages and the other variable parts of documents may take this fraction of a heap. */
     private static final int DOCUMENT_SHARE = 16;
 
+    /** A branch is never forgotten. It takes up to 512 bytes, and all may take 1/32 of a heap. */
+    private static final int HEAP_PER_BRANCH = 32 * 512;
+
     /** All requests that a node runs at once add at most an eighth in steps of this fraction. */
     private static final int SMALL_SHARE = 2_048;
 
@@ -104,6 +107,10 @@ public final class HeapNeed {
             long heap = node.profile().heapBytes();
             long before = present.of(node.id());
             long after = planned.of(node.id());
+            if (heap > 0
+                    && next.branchCount() > Math.max(state.branchCount(), heap / HEAP_PER_BRANCH)) {
+                problems.add(beyondBranches(node, next.branchCount()));
+            }
             large |= heap > 0 && Math.max(after - before, addedBytes) > heap / SMALL_SHARE;
             if (heap > 0 && after > heap && after > before) {
                 long added = (long) next.partitionCount() - state.partitionCount();
@@ -130,6 +137,17 @@ public final class HeapNeed {
                     .ifPresent(problems::add);
         }
         return new Trial(problems, large);
+    }
+
+    private static Problem beyondBranches(NodeInfo node, long count) {
+        long heap = node.profile().heapBytes();
+        return Problem.of(
+                ProblemCode.LIMIT_EXCEEDED,
+                "node %s has a heap of %s MiB, which holds the names of %s branches"
+                        .formatted(node.id(), heap / MIB, heap / HEAP_PER_BRANCH),
+                "use the name of an earlier branch, or start the node with "
+                        + setting(count * HEAP_PER_BRANCH)
+                        + " (HADRON_HEAP)");
     }
 
     private static Optional<Problem> beyondDocuments(

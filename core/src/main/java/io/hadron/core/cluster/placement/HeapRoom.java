@@ -7,6 +7,7 @@ import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.ControlGroupKind;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;
+import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.text.Plural;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ public final class HeapRoom {
     private final ReplicaCost cost;
     private final Map<NodeId, Load> loads = new LinkedHashMap<>();
 
+    /** By stream. It counts as state, so a node of the same size can replace a full one. */
+    private final Map<ObjectId, Long> pipelineBytes = new TreeMap<>();
+
     private static final class Load {
         long heap;
         long replicas;
@@ -64,12 +68,18 @@ public final class HeapRoom {
         for (long id : stateBytes.keySet()) {
             ControlGroup group = id > 0 ? view.controlGroup(new ControlGroupId(id)) : null;
             if (group != null) {
-                group.holders().stream()
-                        .map(loads::get)
-                        .filter(Objects::nonNull)
-                        .forEach(load -> load.state += stateOf(group));
+                addToHolders(group, stateOf(group));
             }
         }
+        view.pipelines()
+                .forEach(pipeline ->
+                        pipelineBytes.merge(
+                                pipeline.streamId(),
+                                ReplicaCost.ofPipeline(pipeline.spec()),
+                                Long::sum));
+        pipelineBytes.forEach((stream, bytes) ->
+                view.controlGroupsOf(ControlGroupKind.SCC, stream)
+                        .forEach(group -> addToHolders(group, bytes)));
         Map<Long, Long> limits = new TreeMap<>();
         loads.values().forEach(load -> load.limit = limits.computeIfAbsent(load.heap, this::limit));
     }
@@ -88,9 +98,19 @@ public final class HeapRoom {
         return Math.clamp(carried, heap, heap / 4 * 5);
     }
 
+    private void addToHolders(ControlGroup group, long bytes) {
+        group.holders().stream()
+                .map(loads::get)
+                .filter(Objects::nonNull)
+                .forEach(load -> load.state += bytes);
+    }
+
     private void add(Load load, ControlGroup group) {
         load.replicas += cost.of(group);
         load.state += stateOf(group);
+        if (group.kind() == ControlGroupKind.SCC) {
+            load.state += pipelineBytes.getOrDefault(group.stream(), 0L);
+        }
     }
 
     private long stateOf(ControlGroup group) {

@@ -54,9 +54,13 @@ public final class ReplicaCost {
                 .forEach(group ->
                         readerBytes.merge(group.streamId(), 0L, (sum, _) -> sum + groupBytes));
         if (planned) {
-            view.groups().forEach(group -> add(group.streamId(), 0, group.spec()));
+            view.groups()
+                    .forEach(group ->
+                            add(
+                                    group.streamId(),
+                                    DOCUMENT_COPIES * DocumentHeap.bytes(group.spec())));
             view.pipelines()
-                    .forEach(pipeline -> add(pipeline.streamId(), PIPELINE_BYTES, pipeline.spec()));
+                    .forEach(pipeline -> add(pipeline.streamId(), ofPipeline(pipeline.spec())));
         }
         readerBytes.forEach((stream, bytes) -> {
             if (bytes > 0) {
@@ -69,8 +73,13 @@ public final class ReplicaCost {
         });
     }
 
-    private void add(ObjectId stream, long bytes, Spec reader) {
-        readerBytes.merge(stream, bytes + DOCUMENT_COPIES * DocumentHeap.bytes(reader), Long::sum);
+    /** The heap for a pipeline on one replica, which {@link #atRest} leaves out. */
+    static long ofPipeline(Spec pipeline) {
+        return PIPELINE_BYTES + DOCUMENT_COPIES * DocumentHeap.bytes(pipeline);
+    }
+
+    private void add(ObjectId stream, long bytes) {
+        readerBytes.merge(stream, bytes, Long::sum);
     }
 
     /** A node does not start with less, so this estimate is low. */

@@ -439,6 +439,11 @@ public final class MetadataState implements MetadataView {
         return deployed == null ? 0 : deployed.revision();
     }
 
+    /** The number of branches that have ever deployed a revision. */
+    public int branchCount() {
+        return tables.branches.size();
+    }
+
     @Override
     public Collection<AuditRecord> audit() {
         return tables.audit.values();

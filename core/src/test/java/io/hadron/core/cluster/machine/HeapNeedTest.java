@@ -3,12 +3,15 @@ package io.hadron.core.cluster.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.MetadataCommand;
+import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
+import io.hadron.core.cluster.placement.HeapRoom;
 import io.hadron.core.model.Backoff;
 import io.hadron.core.model.EventRules;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Labels;
+import io.hadron.core.model.Managed;
 import io.hadron.core.model.NodeProfile;
 import io.hadron.core.model.ObjectName;
 import io.hadron.core.model.Ordering;
@@ -88,6 +91,41 @@ class HeapNeedTest {
                 .singleElement()
                 .asString()
                 .contains("one change set may take a quarter");
+    }
+
+    @Test
+    void onlyNewBranchesAreRefusedAtTheirLimit() {
+        join(1);
+        for (int i = 0; i < 63; i++) {
+            rig.scene.applied(deployment("b" + i, 1));
+        }
+        assertThat(HeapNeed.refusals(rig.scene.state, deployment("last", 1))).isEmpty();
+        rig.scene.applied(deployment("last", 1));
+
+        assertThat(HeapNeed.refusals(rig.scene.state, deployment("more", 1)))
+                .singleElement()
+                .asString()
+                .contains("the names of 64 branches");
+        assertThat(HeapNeed.refusals(rig.scene.state, deployment("last", 2))).isEmpty();
+    }
+
+    private static MetadataCommand deployment(String branch, long revision) {
+        return Wishes.apply("", ChangeSet.Options.NONE.managedBy(new Managed(branch, revision)));
+    }
+
+    @Test
+    void aDrainNeedsANodeWithRoomForThePipelines() {
+        join(1024);
+        rig.scene.run(new MetadataCommand.RaiseLevel(Wishes.CLUSTER, FeatureLevel.NEWEST, 0));
+        rig.stream("wide", 500, 1);
+        rig.settle();
+        join(48);
+        assertThat(HeapRoom.shortage(rig.scene.state, Map.of(), ClusterRig.node(1))).isNull();
+
+        rig.scene.applied(pipelines("wide", 1));
+        rig.settle();
+        assertThat(HeapRoom.shortage(rig.scene.state, Map.of(), ClusterRig.node(1)))
+                .contains("default/wide/");
     }
 
     private static MetadataCommand pipelines(String input, int count) {
