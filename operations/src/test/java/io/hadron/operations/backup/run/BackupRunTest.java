@@ -146,7 +146,7 @@ class BackupRunTest {
     }
 
     @Test
-    void batchesOfAFormerLeaderAreNotStored() {
+    void batchesOfAFormerLeaderAreNotStored() throws Exception {
         BackupRig rig = new BackupRig(node.client, "deposed", "");
         long end = rig.publish("a") + 1;
         BackupSurvey survey = SourceCluster.of(rig, rig.plan.streams(), List::of).survey(false);
