@@ -88,7 +88,8 @@ public final class YamlTree {
         try {
             while (parser.hasNext()) {
                 if (next().getEventId() == Event.ID.DocumentStart) {
-                    // Documents that only "..." divides are in memory together, so their parts add up.
+                    // Documents that only "..." divides are in memory together, so their parts add
+                    // up.
                     roots.accept(value(next(), 0));
                 }
             }

@@ -180,7 +180,9 @@ class DdlParserTest {
         for (String text : List.of(pipeline.repeat(3_000), "#\n".repeat(1_000_000))) {
             DdlResult result =
                     DdlParser.parse(
-                            List.of(new SourceFile("a.yaml", text)), NamespaceName.DEFAULT, 64 << 20);
+                            List.of(new SourceFile("a.yaml", text)),
+                            NamespaceName.DEFAULT,
+                            64 << 20);
             assertThat(result.documents()).isEmpty();
             assertThat(result.problems())
                     .singleElement()

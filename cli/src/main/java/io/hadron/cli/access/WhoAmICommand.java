@@ -37,7 +37,8 @@ public final class WhoAmICommand extends CliCommand {
                                 AccessText.roles(self.roles()),
                                 AccessText.time(self.expires()),
                                 switch (mode) {
-                                    case "open" -> "open, so a caller without a token may do everything";
+                                    case "open" ->
+                                            "open, so a caller without a token may do everything";
                                     case "mixed" -> "mixed, so every caller may do everything";
                                     default -> mode;
                                 });

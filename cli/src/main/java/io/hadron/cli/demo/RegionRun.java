@@ -68,8 +68,7 @@ final class RegionRun {
                         .formatted(LINK, eu.node().url());
         var _ = us.admin().apply(ChangeSet.of("eu.yaml", link));
         session.say("us$ hadron link mirror eu '*'");
-        var order =
-                new Mirroring.Order(LINK, List.of("*"), "default", false, false, false);
+        var order = new Mirroring.Order(LINK, List.of("*"), "default", false, false, false);
         var _ = session.finish(Mirroring.apply(us, order, false, _ -> {}));
     }
 

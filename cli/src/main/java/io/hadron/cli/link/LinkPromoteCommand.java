@@ -62,7 +62,8 @@ final class LinkPromoteCommand extends CliCommand {
 
     @Option(
             names = "--accept-loss",
-            description = "Also if the source is gone, a mirror is behind, or a group, pipeline or connector stays behind.")
+            description =
+                    "Also if the source is gone, a mirror is behind, or a group, pipeline or connector stays behind.")
     private boolean acceptLoss;
 
     @Option(names = "--dry-run", description = "Only show the possible losses.")

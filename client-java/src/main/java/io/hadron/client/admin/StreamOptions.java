@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The settings of a new stream. Immutable. 0 or null chooses the default.
  *
  * @param partitions default: the node's {@code cluster.defaultPartitions}, usually 1
- * @param replicas default: the node's {@code cluster.defaultReplicas}, or 3, as soon as there
- *     are enough nodes
+ * @param replicas default: the node's {@code cluster.defaultReplicas}, or 3, as soon as there are
+ *     enough nodes
  * @param retentionTime records older than this may be dropped; default: keep all
  * @param retentionBytes bytes kept in each partition; default: keep all
  * @param maxRecordBytes default: 1 MiB

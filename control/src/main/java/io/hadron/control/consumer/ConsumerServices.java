@@ -23,9 +23,7 @@ public record ConsumerServices(
         StreamClock clock) {
     /** Workers poll without end, so virtual time could neither stop for their tasks nor skip. */
     public ConsumerServices forStream(QualifiedName name) {
-        return Owned.part(name.name().value()) == null
-                ? this
-                : with(clock.real());
+        return Owned.part(name.name().value()) == null ? this : with(clock.real());
     }
 
     ConsumerServices with(StreamClock other) {

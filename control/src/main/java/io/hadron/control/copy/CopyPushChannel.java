@@ -312,7 +312,8 @@ public final class CopyPushChannel implements PartitionReader {
                             if (result instanceof ReadResult.Batches(List<StoredBatch> batches)) {
                                 batches.forEach(batch -> batch.payload().release());
                             } else if (result
-                                            instanceof ReadResult.Damaged(long offset, _, String what)
+                                            instanceof
+                                            ReadResult.Damaged(long offset, _, String what)
                                     && partition.isTiered(offset)) {
                                 failed(Failures.tierDamaged(partition.place(), offset, what));
                             }

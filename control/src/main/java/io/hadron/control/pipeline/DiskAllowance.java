@@ -7,9 +7,9 @@ import io.hadron.core.model.SchemaObject;
 import io.hadron.core.pipeline.view.PipelineView;
 
 /**
- * Bounds the records that one pipeline keeps in its log, if its namespace has a disk quota. The open
- * instances of the namespace may take the quota's size on each node, and so may the ended ones.
- * Beyond that, only a pipeline below its equal part grows. Shard thread only.
+ * Bounds the records that one pipeline keeps in its log, if its namespace has a disk quota. The
+ * open instances of the namespace may take the quota's size on each node, and so may the ended
+ * ones. Beyond that, only a pipeline below its equal part grows. Shard thread only.
  */
 final class DiskAllowance {
     private static final long LEAST_BYTES = 64L << 20;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Forgets the ids of triggers after {@code dedupe}, once the events from before that time are read.
- * So neither a pause, a backlog nor a restore lets a repeat pass. Below feature level 16 ids cannot leave the
- * heap, and are forgotten early when they fill their part of it. Shard thread only.
+ * So neither a pause, a backlog nor a restore lets a repeat pass. Below feature level 16 ids cannot
+ * leave the heap, and are forgotten early when they fill their part of it. Shard thread only.
  */
 final class IdHorizon {
     private static final int HEAP_SHARE = 16;

@@ -85,7 +85,12 @@ public final class PipelineTerm {
         this.times = new InputTimes(partition, services.clock());
         this.added = new AddedPartition(writer, times);
         this.limits =
-                new LimitExchange(partition, services.clock(), writer.log, machine.limitShares(), writer::queueFlush);
+                new LimitExchange(
+                        partition,
+                        services.clock(),
+                        writer.log,
+                        machine.limitShares(),
+                        writer::queueFlush);
         this.reports = new TaskReports(writer);
         this.workers = new WorkerChannels(writer, reports);
         this.outputs = new OutputSender(writer, this::outputsPlaced);

@@ -66,7 +66,8 @@ public final class DiskQuotas {
 
     /** Begins the margin of a full namespace at its quota, so that a restart brings no new one. */
     void measuredAtStart(ObjectId namespace, long bytes, DataSize quota) {
-        uses.put(namespace, new Use(bytes, bytes, bytes < quota.bytes() ? NOT_FULL : quota.bytes()));
+        uses.put(
+                namespace, new Use(bytes, bytes, bytes < quota.bytes() ? NOT_FULL : quota.bytes()));
     }
 
     void keepOnly(Set<ObjectId> namespaces) {
@@ -86,7 +87,11 @@ public final class DiskQuotas {
             uses.merge(
                     namespace.id(),
                     new Use(bytes, 0, NOT_FULL),
-                    (before, more) -> new Use(before.bytes() + more.bytes(), before.measuredBytes(), before.fullAtBytes()));
+                    (before, more) ->
+                            new Use(
+                                    before.bytes() + more.bytes(),
+                                    before.measuredBytes(),
+                                    before.fullAtBytes()));
         }
     }
 
@@ -108,7 +113,8 @@ public final class DiskQuotas {
             return null;
         }
         boolean inMargin =
-                use.bytes() - use.marginFrom(quota) < Math.max(LEAST_MARGIN_BYTES, quota.bytes() / 4);
+                use.bytes() - use.marginFrom(quota)
+                        < Math.max(LEAST_MARGIN_BYTES, quota.bytes() / 4);
         if (inMargin && (tracksWork(stream) || finishes.getAsBoolean())) {
             return null;
         }

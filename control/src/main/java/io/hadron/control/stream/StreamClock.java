@@ -5,8 +5,8 @@ import java.time.InstantSource;
 import java.util.OptionalLong;
 
 /**
- * The clock for partitions. {@link #millis} never jumps, and measures durations. {@link #wallMs}
- * is the cluster's time, for points in time that others write or read. Thread-safe.
+ * The clock for partitions. {@link #millis} never jumps, and measures durations. {@link #wallMs} is
+ * the cluster's time, for points in time that others write or read. Thread-safe.
  */
 public interface StreamClock extends DeadlineClock {
     /**

@@ -90,8 +90,7 @@ public final class NodeTier implements AutoCloseable {
                         bucket, host.metadata, host.sender, () -> new UUID(random(), random()));
         this.owner = new TierOwner(bucket, identity, host, settings.times());
         this.sweeper = new TierSweeper(bucket, identity, owner, host, settings.times());
-        this.deletedFolders =
-                new DeletedFolders(bucket, identity, owner, host, settings.times());
+        this.deletedFolders = new DeletedFolders(bucket, identity, owner, host, settings.times());
         this.reads =
                 new PackReads(
                         bucket, settings, buffers, host.diskReads, host.clock, host.timer::accept);

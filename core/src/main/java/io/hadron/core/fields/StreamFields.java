@@ -337,7 +337,8 @@ public final class StreamFields {
                         .orElse(own);
         boolean kafkaGroups = fields.get(MIRROR_KAFKA_GROUPS);
         boolean recordsOnly =
-                fields.get(MIRROR_RECORDS_ONLY) || (fields.has(MIRROR_KAFKA_GROUPS) && !kafkaGroups);
+                fields.get(MIRROR_RECORDS_ONLY)
+                        || (fields.has(MIRROR_KAFKA_GROUPS) && !kafkaGroups);
         String topic = fields.find(MIRROR_TOPIC).orElse(null);
         if (topic != null && fields.has(MIRROR_STREAM)) {
             fields.problem(
@@ -345,7 +346,8 @@ public final class StreamFields {
                     "a mirror has either a topic or a stream",
                     "keep topic for a link from Kafka, and stream for a link from Hadron");
         }
-        return link.map(name -> new Linked(name, stream, kafkaGroups, topic, recordsOnly)).orElse(null);
+        return link.map(name -> new Linked(name, stream, kafkaGroups, topic, recordsOnly))
+                .orElse(null);
     }
 
     private static String topic(String text) {

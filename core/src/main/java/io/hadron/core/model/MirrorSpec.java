@@ -59,7 +59,11 @@ public sealed interface MirrorSpec {
         @Override
         public String toString() {
             return "Linked[link=%s, stream=%s, kafkaGroups=%s%s]"
-                    .formatted(link, stream, kafkaGroups, (topic == null ? "" : ", topic=" + topic)
+                    .formatted(
+                            link,
+                            stream,
+                            kafkaGroups,
+                            (topic == null ? "" : ", topic=" + topic)
                                     + (recordsOnly ? ", recordsOnly" : ""));
         }
     }

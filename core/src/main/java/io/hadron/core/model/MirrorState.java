@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *     partition; -1 = unknown
  * @param lossAtMs the time of the restore or the forced promotion; 0 = there was none at feature
  *     level 20 or later
- * @param leftBehind says which followers were missing, outdated or without an original at the
- *     last look; empty = none
+ * @param leftBehind says which followers were missing, outdated or without an original at the last
+ *     look; empty = none
  */
 public record MirrorState(
         long epoch,
@@ -55,7 +55,15 @@ public record MirrorState(
 
     public MirrorState withLeftBehind(String text) {
         return new MirrorState(
-                epoch, pin, obstacle, parts, promotedFrom, promotedGroups, promotedEnds, lossAtMs, text);
+                epoch,
+                pin,
+                obstacle,
+                parts,
+                promotedFrom,
+                promotedGroups,
+                promotedEnds,
+                lossAtMs,
+                text);
     }
 
     /** The identity of the source's stream. */
@@ -133,7 +141,15 @@ public record MirrorState(
     public MirrorState withoutSparing() {
         return sparesRestored()
                 ? new MirrorState(
-                        epoch, pin, obstacle, parts, promotedFrom, promotedGroups, List.of(), lossAtMs, "")
+                        epoch,
+                        pin,
+                        obstacle,
+                        parts,
+                        promotedFrom,
+                        promotedGroups,
+                        List.of(),
+                        lossAtMs,
+                        "")
                 : this;
     }
 

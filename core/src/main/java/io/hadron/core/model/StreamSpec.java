@@ -157,7 +157,11 @@ public record StreamSpec(
     }
 
     private StreamSpec withSizes(
-            int partitions, int replicas, boolean grows, Retention retention, DataSize maxRecordSize) {
+            int partitions,
+            int replicas,
+            boolean grows,
+            Retention retention,
+            DataSize maxRecordSize) {
         return new StreamSpec(
                 type,
                 partitions,

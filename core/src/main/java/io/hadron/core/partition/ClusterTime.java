@@ -22,8 +22,8 @@ public final class ClusterTime {
     public static final long TOLERANCE_MS = 2_000;
 
     /**
-     * No vote is taken for this time after a jump. The other readings may be outdated, and a reading
-     * that has waited for a paused process looks like a jump.
+     * No vote is taken for this time after a jump. The other readings may be outdated, and a
+     * reading that has waited for a paused process looks like a jump.
      */
     private static final long DOUBT_MS = 3_000;
 
@@ -140,7 +140,9 @@ public final class ClusterTime {
         return aheadMs;
     }
 
-    /** Returns how far this node's clock is ahead of the cluster's time; 0 unless it is outvoted. */
+    /**
+     * Returns how far this node's clock is ahead of the cluster's time; 0 unless it is outvoted.
+     */
     public long errorMs() {
         return ownMs - aheadMs;
     }

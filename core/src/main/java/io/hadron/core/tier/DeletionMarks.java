@@ -27,7 +27,9 @@ public record DeletionMarks(
 
     private record Mark(String file, long timeMs, long first) {}
 
-    /** Returns the folder of a partition's marks. It lies in that of the stream, beside the packs. */
+    /**
+     * Returns the folder of a partition's marks. It lies in that of the stream, beside the packs.
+     */
     public static String folder(String partitionFolder) {
         return partitionFolder.substring(0, partitionFolder.length() - 1) + "-deleted/";
     }

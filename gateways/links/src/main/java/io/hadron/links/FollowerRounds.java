@@ -85,7 +85,8 @@ final class FollowerRounds {
         Mirror first = mirrors.getFirst();
         long there = ClientTools.of(client.admin()).progress().schemaVersion(first.source());
         var inputs =
-                new Inputs(client, there, view.schemaVersion(), led, LinkThread.nowMs() / REPEAT_MS);
+                new Inputs(
+                        client, there, view.schemaVersion(), led, LinkThread.nowMs() / REPEAT_MS);
         if (inputs.equals(settled)) {
             return false;
         }
@@ -127,6 +128,12 @@ final class FollowerRounds {
 
     /** A lost or refused command leaves the difference, so the next round repeats it. */
     private void send(MetadataCommand command) {
-        var _ = LinkAccess.of(host.api()).node().sender().submit(command).toCompletableFuture().join();
+        var _ =
+                LinkAccess.of(host.api())
+                        .node()
+                        .sender()
+                        .submit(command)
+                        .toCompletableFuture()
+                        .join();
     }
 }

@@ -73,9 +73,7 @@ record Followers(
         }
         all.values()
                 .removeIf(each ->
-                        !each.allOfKafka
-                                && each.kafkaNames.isEmpty()
-                                && each.schedules.isEmpty());
+                        !each.allOfKafka && each.kafkaNames.isEmpty() && each.schedules.isEmpty());
         return all;
     }
 

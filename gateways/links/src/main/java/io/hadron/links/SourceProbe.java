@@ -103,8 +103,8 @@ final class SourceProbe {
                                     .toList());
             indexes().forEach(i -> StatusRows.troubled(rows.get(i), texts.get(i)));
             if (adding.join()) {
-                rows.forEach(
-                        row -> StatusRows.troubled(row, "the link applies new documents of the source"));
+                rows.forEach(row ->
+                        StatusRows.troubled(row, "the link applies new documents of the source"));
             }
             Set<ObjectId> warned = new HashSet<>();
             for (int i = 0; i < rows.size(); i++) {

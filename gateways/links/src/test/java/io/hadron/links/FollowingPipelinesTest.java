@@ -73,8 +73,7 @@ class FollowingPipelinesTest {
     private Report<?> mirror(Site site, boolean pipelines, boolean replace) {
         return Mirroring.apply(
                 site,
-                new Mirroring.Order(
-                        shop, List.of("orders"), shop, !pipelines, replace, false),
+                new Mirroring.Order(shop, List.of("orders"), shop, !pipelines, replace, false),
                 false,
                 _ -> {});
     }

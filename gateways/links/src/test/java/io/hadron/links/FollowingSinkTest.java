@@ -53,8 +53,7 @@ class FollowingSinkTest {
             source.admin().seek(sink(source).group(), StartAt.latest(), SeekOptions.defaults());
             Mirroring.apply(
                     target,
-                    new Mirroring.Order(
-                            "eu", List.of("orders"), "default", false, false, false),
+                    new Mirroring.Order("eu", List.of("orders"), "default", false, false, false),
                     false,
                     _ -> {});
 

@@ -231,7 +231,10 @@ class KafkaLinkTest {
         batches.forEach(batch -> kafka.sendRaw("odd", batch));
         // This mirror's own rules would reject each of these records.
         connect("odd");
-        site.apply("Stream", "odd", "mirror: {link: odd, recordsOnly: true}, retention: {compact: true}");
+        site.apply(
+                "Stream",
+                "odd",
+                "mirror: {link: odd, recordsOnly: true}, retention: {compact: true}");
         site.awaitRows("odd", row -> row.end() == batches.size());
         assertThat(hadron.read("odd", 0).equals(kafka.read("odd", 0))).isTrue();
         assertThat(site.read("odd", batches.size())).hasSameSizeAs(batches);
@@ -446,8 +449,11 @@ class KafkaLinkTest {
         secure("scram256", "kafka://" + SASL, "right", "SCRAM-SHA-256");
         secure("mutual", "kafka+tls://" + TLS, "certified", "");
         List<String> links = List.of("plain", "scram512", "scram256", "mutual");
-        links.forEach(
-                link -> site.apply("Stream", link, "mirror: {link: " + link + ", topic: open, recordsOnly: true}"));
+        links.forEach(link ->
+                site.apply(
+                        "Stream",
+                        link,
+                        "mirror: {link: " + link + ", topic: open, recordsOnly: true}"));
         for (String link : links) {
             site.awaitRows(link, row -> row.end() == 1);
             assertThat(ClientTools.of(site.admin()).links().kafkaNames(link)).contains("open");

@@ -39,7 +39,8 @@ class LaterObjectsTest {
     }
 
     private Report<PromotionResult> promote(boolean acceptLoss) {
-        return Promotion.run(west, new Promotion.Order(shop, List.of(), acceptLoss, false), _ -> {});
+        return Promotion.run(
+                west, new Promotion.Order(shop, List.of(), acceptLoss, false), _ -> {});
     }
 
     private List<String> names() {
@@ -58,16 +59,20 @@ class LaterObjectsTest {
                 "checkout",
                 "input: orders, stages: [{name: charge, outputs: [{name: o, stream: paid}]}]");
         east.publish(shop + "/orders", "billed", "open");
-        try (Consumer billing = east.client().subscription(shop + "/orders").group("billing").open()) {
+        try (Consumer billing =
+                east.client().subscription(shop + "/orders").group("billing").open()) {
             billing.poll(Site.PATIENCE).ackAndWait();
         }
 
         Site.until(() -> names().containsAll(List.of("billing", "checkout", "paid")));
         PromotionResult result =
-                Site.leisurely().until(() -> promote(false), report -> report.failure() == null).json();
+                Site.leisurely()
+                        .until(() -> promote(false), report -> report.failure() == null)
+                        .json();
 
         assertThat(result.pipelines().getFirst().open()).isEqualTo(2);
-        try (Consumer billing = west.client().subscription(shop + "/orders").group("billing").open()) {
+        try (Consumer billing =
+                west.client().subscription(shop + "/orders").group("billing").open()) {
             assertThat(billing.poll(Site.PATIENCE).valueText()).isEqualTo("open");
         }
     }
@@ -118,7 +123,8 @@ class LaterObjectsTest {
             Site.eventually(() ->
                     new Findings()
                             .check(west, shop, false).json().stream()
-                                    .anyMatch(each -> each.kind() == Finding.Kind.INCOMPLETE_MIRROR));
+                                    .anyMatch(
+                                            each -> each.kind() == Finding.Kind.INCOMPLETE_MIRROR));
             assertThat(promote(false).shortfall()).isEqualTo(FailureKind.CONFLICT);
         }
         assertThat(promote(true).json().warnings().toString())

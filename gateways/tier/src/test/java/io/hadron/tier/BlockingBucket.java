@@ -49,7 +49,13 @@ record BlockingBucket(StoreBucket bucket) implements AutoCloseable {
         environment.put("HOME", "/nonexistent");
         var config =
                 new TierConfig(
-                        url, endpoint, "", credentials, DataSize.ofMib(100), DataSize.ofMib(64), Duration.ZERO);
+                        url,
+                        endpoint,
+                        "",
+                        credentials,
+                        DataSize.ofMib(100),
+                        DataSize.ofMib(64),
+                        Duration.ZERO);
         return new BlockingBucket(Buckets.open(config, environment, InProcessBroker.PATIENCE));
     }
 

@@ -176,7 +176,10 @@ class PastLostPackTest {
         loseTheMiddle();
         try (var other = new TieredCluster(1)) {
             other.apply("Link", "home", "url: '" + cluster.url() + "'");
-            other.apply("Stream", "holed", "offsets: " + offsets + ", mirror: {link: home, recordsOnly: true}");
+            other.apply(
+                    "Stream",
+                    "holed",
+                    "offsets: " + offsets + ", mirror: {link: home, recordsOnly: true}");
             patiently()
                     .until(
                             () -> LinkStatus.of(other, "home").getFirst(),

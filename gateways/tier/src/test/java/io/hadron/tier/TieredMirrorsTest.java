@@ -43,9 +43,7 @@ class TieredMirrorsTest {
 
     private static List<String> mirror(CopySite site, String link, String url, String pattern) {
         site.cluster().apply("Link", link, "url: '" + url + "'");
-        var order =
-                new Mirroring.Order(
-                        link, List.of(pattern), "default", true, false, false);
+        var order = new Mirroring.Order(link, List.of(pattern), "default", true, false, false);
         return Mirroring.apply(site, order, false, _ -> {}).notes();
     }
 
@@ -98,7 +96,10 @@ class TieredMirrorsTest {
                 var consumer = kafka.consumer(List.of(new TopicPartition(name, 0)))) {
             assertThat(KafkaUser.poll(consumer, 3)).hasSize(3);
         }
-        Promotion.run(tiered, new Promotion.Order(name, List.of("default/" + name), false, false), _ -> {});
+        Promotion.run(
+                tiered,
+                new Promotion.Order(name, List.of("default/" + name), false, false),
+                _ -> {});
         tiered.publish(name, hasIds ? 1 : 7, 8, 100);
         List<String> promoted = tiered.read(name, 4);
         assertThat(promoted).hasSize(4).containsAll(original);
@@ -114,7 +115,10 @@ class TieredMirrorsTest {
                 Long.valueOf(tiered.local(name).end())
                         .equals(LinkStatus.of(plain, back).getFirst().end()));
         assertThat(plain.read(back, 4)).isEqualTo(promoted);
-        Promotion.run(plain, new Promotion.Order(back, List.of("default/" + back), false, false), _ -> {});
+        Promotion.run(
+                plain,
+                new Promotion.Order(back, List.of("default/" + back), false, false),
+                _ -> {});
         plain.publish(back, hasIds ? 1 : 8, 9, 100);
         assertThat(plain.read(back, 5)).hasSize(5);
     }
@@ -126,7 +130,8 @@ class TieredMirrorsTest {
         String large = link + "-large";
         String other = link + "-other";
         String url = kind.equals("kafka") ? "kafka://" + cluster.bootstrap() : cluster.url();
-        String mirror = "offsets: dense, retention: {local: {size: 1MiB}}, mirror: {link: %s, recordsOnly: true, %s}";
+        String mirror =
+                "offsets: dense, retention: {local: {size: 1MiB}}, mirror: {link: %s, recordsOnly: true, %s}";
         cluster.apply("Stream", large, "offsets: dense");
         cluster.apply("Stream", other, "offsets: dense");
         tiered.publish(large, 0, 40, 200_000);

@@ -25,8 +25,7 @@ record ConnectAttempt(String url, Map<String, String> options) {
     private static final int CONNECT_SECONDS = 5;
 
     /** MariaDB's driver does not know this default of MySQL's own driver. */
-    private static final Pattern PREFERRED =
-            Pattern.compile("(?i)(?<=[?&])sslMode=PREFERRED(&|$)");
+    private static final Pattern PREFERRED = Pattern.compile("(?i)(?<=[?&])sslMode=PREFERRED(&|$)");
 
     private static final Pattern NAMES_MODE = Pattern.compile("(?i)[?&](sslMode|useSsl)=");
     private static final Pattern NAMES_CERTIFICATE =
@@ -131,7 +130,8 @@ record ConnectAttempt(String url, Map<String, String> options) {
         boolean hasFiles =
                 Stream.of("sslrootcert", "sslcert", "sslkey", "sslfactory")
                                 .anyMatch(name -> written.getProperty(name) != null)
-                        || Files.exists(Path.of(System.getProperty("user.home", ""), ".postgresql"));
+                        || Files.exists(
+                                Path.of(System.getProperty("user.home", ""), ".postgresql"));
         return hasFiles || !mode.equalsIgnoreCase("verify-full")
                 ? attempt
                 : attempt.with("sslfactory", PostgresTrust.class.getName());

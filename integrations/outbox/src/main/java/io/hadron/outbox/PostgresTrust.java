@@ -13,7 +13,8 @@ import org.postgresql.ssl.WrappedFactory;
 
 /**
  * Lets PostgreSQL's driver verify a server without a file of authorities. It shows no client
- * certificate, unlike the driver's {@code DefaultJavaSSLFactory}, which would use the process's own.
+ * certificate, unlike the driver's {@code DefaultJavaSSLFactory}, which would use the process's
+ * own.
  */
 public final class PostgresTrust extends WrappedFactory {
     /**

@@ -43,8 +43,9 @@ final class Aggregates {
     }
 
     /**
-     * Data that is no intact aggregate stays one record, so nothing is lost. An aggregate with a key
-     * outside the shard gives no record: the library sends all of them again, to the right shards.
+     * Data that is no intact aggregate stays one record, so nothing is lost. An aggregate with a
+     * key outside the shard gives no record: the library sends all of them again, to the right
+     * shards.
      *
      * @param shard the hash keys of the shard that holds the data; null = any
      */

@@ -135,13 +135,15 @@ final class KinesisSource implements Source {
         return shards;
     }
 
-    /** Returns null if no aggregate of the page can be in the wrong shard, or if nobody can tell. */
+    /**
+     * Returns null if no aggregate of the page can be in the wrong shard, or if nobody can tell.
+     */
     private @Nullable HashKeyRange hashKeys(Split split, GetRecordsResponse page, Description now)
             throws IOException, InterruptedException {
         if (now.ignoresKeys()
                 || page.records().stream()
-                        .noneMatch(each ->
-                                Aggregates.looksLikeOne(each.data().asByteArrayUnsafe()))) {
+                        .noneMatch(
+                                each -> Aggregates.looksLikeOne(each.data().asByteArrayUnsafe()))) {
             return null;
         }
         if (!known.containsKey(split.id())) {
@@ -214,11 +216,7 @@ final class KinesisSource implements Source {
     }
 
     private Next emit(
-            Split split,
-            GetRecordsResponse page,
-            ShardPosition from,
-            Description now,
-            Emitter out)
+            Split split, GetRecordsResponse page, ShardPosition from, Description now, Emitter out)
             throws IOException, InterruptedException {
         HashKeyRange hashKeys = hashKeys(split, page, now);
         ShardPosition at = from;

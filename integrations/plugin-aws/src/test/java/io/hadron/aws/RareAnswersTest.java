@@ -219,7 +219,9 @@ class RareAnswersTest {
         HexFormat format = HexFormat.of();
         byte[] data =
                 format.parseHex(
-                        "f3899ac2" + hex + format.formatHex(Bytes.digest("MD5", format.parseHex(hex))));
+                        "f3899ac2"
+                                + hex
+                                + format.formatHex(Bytes.digest("MD5", format.parseHex(hex))));
         return "{'SequenceNumber':'"
                 + sequence
                 + "','ApproximateArrivalTimestamp':2,'PartitionKey':'a','Data':'"
@@ -252,7 +254,8 @@ class RareAnswersTest {
                         + "'}}]}");
         context.checkpoints.put(
                 "a@1",
-                "v1 time=1970-01-01T00:00:02Z sequence= parts=-1 limit=5 iterator=i".getBytes(UTF_8));
+                "v1 time=1970-01-01T00:00:02Z sequence= parts=-1 limit=5 iterator=i"
+                        .getBytes(UTF_8));
         service.answer(
                 200,
                 "{'Records':["

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param roles the names of its roles
  * @param expires the end of its token or session; null = never
  * @param session whether its token comes from a login
- * @param mode the node's security mode; {@code mixed} enforces no rights, and {@code open} none for {@code anonymous}
+ * @param mode the node's security mode; {@code mixed} enforces no rights, and {@code open} none for
+ *     {@code anonymous}
  * @param documents its roles as YAML documents
  */
 public record CallerDetails(

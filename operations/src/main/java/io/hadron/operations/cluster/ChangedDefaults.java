@@ -37,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the stored objects that behave differently from {@link FeatureLevel#SAFE_DEFAULTS} on. */
 final class ChangedDefaults {
-    static final List<String> KINDS = List.of("Namespace", "Stream", "Group", "Pipeline", "Connector");
+    static final List<String> KINDS =
+            List.of("Namespace", "Stream", "Group", "Pipeline", "Connector");
 
     private enum Rule {
         UNKNOWN_OUTCOMES(

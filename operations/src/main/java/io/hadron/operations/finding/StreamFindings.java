@@ -52,9 +52,7 @@ final class StreamFindings {
 
     private static Finding ofMirror(ObjectInfo stream, DocumentView document, String leftBehind) {
         return Finding.Kind.INCOMPLETE_MIRROR
-                .at(
-                        stream.ref().toString(),
-                        "The mirror " + stream.ref() + " " + leftBehind + ".")
+                .at(stream.ref().toString(), "The mirror " + stream.ref() + " " + leftBehind + ".")
                 .advise(
                         "Mend the named cause, and the link adds the object. Delete a follower whose original is gone, or a promotion brings it back. If the mirror is only for reading, set mirror.recordsOnly.",
                         "hadron link status " + document.spec().text(StreamFields.MIRROR_LINK));
@@ -76,7 +74,8 @@ final class StreamFindings {
     }
 
     private static Stream<Finding> hazards(ObjectInfo stream, DocumentView document) {
-        int replicas = document.spec()
+        int replicas =
+                document.spec()
                         .find(StreamFields.REPLICAS)
                         .orElseGet(() -> Math.max(1, ObjectFacts.of(stream).growsFrom()));
         boolean limited = document.spec().has(StreamFields.TIMESTAMP_LIMITS);

@@ -200,11 +200,7 @@ final class KafkaRisks {
         if (!mirror.followsKafkaGroups()) {
             if (!reading.offsets().isEmpty()) {
                 warnings.add(
-                        "the offsets of "
-                                + subject
-                                + " on "
-                                + reading.topic()
-                                + " are not copied");
+                        "the offsets of " + subject + " on " + reading.topic() + " are not copied");
                 refuse(
                         mirror,
                         Cause.UNCOPIED_GROUP,

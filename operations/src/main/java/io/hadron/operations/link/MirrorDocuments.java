@@ -173,7 +173,8 @@ final class MirrorDocuments {
                 .filter(ref ->
                         obstacles.containsKey(ref)
                                 || !follows(new ObjectRef(ref.kind(), namespace, ref.name())))
-                .map(ref -> ref + (obstacles.containsKey(ref) ? " (" + obstacles.get(ref) + ")" : ""))
+                .map(ref ->
+                        ref + (obstacles.containsKey(ref) ? " (" + obstacles.get(ref) + ")" : ""))
                 .toList();
     }
 
@@ -182,7 +183,8 @@ final class MirrorDocuments {
         needed.stream()
                 .filter(each -> !source.containsKey(each))
                 .forEach(each ->
-                        leaveBehind(ref, "it needs " + each + ", which the link's token does not see"));
+                        leaveBehind(
+                                ref, "it needs " + each + ", which the link's token does not see"));
         if (onlyAdds
                 && local.containsKey(ref)
                 && !(follows(ref) && read(local, ref).input().equals(read(source, ref).input()))) {

@@ -100,7 +100,9 @@ public final class Mirroring {
             documents.addRedriveMarks();
         }
         Report<String> yaml =
-                documents.yaml().withNoteIf(!survives, "This cluster is " + WITHOUT_ORIGINS + ".")
+                documents
+                        .yaml()
+                        .withNoteIf(!survives, "This cluster is " + WITHOUT_ORIGINS + ".")
                         .withNoteIf(
                                 order.recordsOnly()
                                         && cluster.featureLevel() < FeatureLevel.SAFE_DEFAULTS,

@@ -115,7 +115,8 @@ public final class MissingFollowers {
                 Plan plan = Planner.plan(view, command.changes());
                 problems = plan.isApplicable() ? HeapNeed.refusals(view, command) : plan.problems();
                 if (problems.isEmpty()) {
-                    if (plan.changes().stream().anyMatch(each -> each.action() != ChangeAction.NONE)) {
+                    if (plan.changes().stream()
+                            .anyMatch(each -> each.action() != ChangeAction.NONE)) {
                         return command;
                     }
                     // Another version may print the same document with other words.
@@ -124,7 +125,8 @@ public final class MissingFollowers {
             }
             // A change set that is too large for the heap says nothing about its documents.
             if (tried.size() > 1
-                    && problems.stream().anyMatch(each -> each.advice().equals(ChangeHeap.ADVICE))) {
+                    && problems.stream()
+                            .anyMatch(each -> each.advice().equals(ChangeHeap.ADVICE))) {
                 most = tried.size() / 2;
                 continue;
             }

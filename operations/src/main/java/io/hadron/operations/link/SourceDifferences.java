@@ -194,7 +194,9 @@ final class SourceDifferences {
             if (uses(original, name -> bySource.containsKey(name) || unmirrored.contains(name))
                     || chosen.pipelines.containsKey(
                             original.qualified(
-                                    original.spec().text(WorkFields.STAGE).replaceFirst("/.*", "")))) {
+                                    original.spec()
+                                            .text(WorkFields.STAGE)
+                                            .replaceFirst("/.*", "")))) {
                 lacks("the source's " + original.ref() + " stays behind " + state);
             } else {
                 staysBehind(original, state);

@@ -68,7 +68,9 @@ public final class ObjectFacts {
         return facts.path("followsAll").asBoolean();
     }
 
-    /** Says how a mirror's followers differed at the link's last look, as in "lacks X"; or empty. */
+    /**
+     * Says how a mirror's followers differed at the link's last look, as in "lacks X"; or empty.
+     */
     public String leftBehind() {
         return facts.path("leftBehind").asText();
     }

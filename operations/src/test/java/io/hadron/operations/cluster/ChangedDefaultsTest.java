@@ -111,7 +111,10 @@ class ChangedDefaultsTest {
                         object("Group", "all", "stream: in"),
                         object("Group", "typed", "stream: in, types: [made]"),
                         object("Pipeline", "all", "input: in, stages: [{name: a}]"),
-                        object("Pipeline", "typed", "input: in, triggers: [made], stages: [{name: a}]"));
+                        object(
+                                "Pipeline",
+                                "typed",
+                                "input: in, triggers: [made], stages: [{name: a}]"));
         assertThat(ChangedDefaults.of(stored))
                 .filteredOn(change -> change.change().contains("CloudEvent"))
                 .singleElement()
@@ -139,15 +142,19 @@ class ChangedDefaultsTest {
 
     @Test
     void aPipelineIsNamedIfItsNamespaceHasADiskQuota() {
-        ObjectInfo pipeline = object("Pipeline", "p", "input: in, unique: key, stages: [{name: a}]");
+        ObjectInfo pipeline =
+                object("Pipeline", "p", "input: in, unique: key, stages: [{name: a}]");
         assertThat(ChangedDefaults.of(List.of(object("Namespace", "default", ""), pipeline)))
                 .noneMatch(change -> change.keep().contains("quota"));
         assertThat(
                         ChangedDefaults.of(
-                                List.of(object("Namespace", "default", "quota: {disk: 1GiB}"), pipeline)))
+                                List.of(
+                                        object("Namespace", "default", "quota: {disk: 1GiB}"),
+                                        pipeline)))
                 .filteredOn(change -> change.keep().contains("quota"))
                 .singleElement()
-                .satisfies(change -> assertThat(change.objects()).containsExactly("Pipeline/default/p"));
+                .satisfies(change ->
+                        assertThat(change.objects()).containsExactly("Pipeline/default/p"));
     }
 
     @Test

@@ -27,8 +27,7 @@ class MirrorDocumentsTest {
             String pattern, List<ObjectInfo> source, ObjectInfo... local) {
         var documents =
                 new MirrorDocuments(
-                        new Mirroring.Order(
-                                "eu", List.of(), "shop", false, false, false),
+                        new Mirroring.Order("eu", List.of(), "shop", false, false, false),
                         new LinkCalls.Survey(source, true, List.of(), List.of()),
                         List.of(local),
                         FeatureLevel.SAFE_DEFAULTS,

@@ -117,7 +117,10 @@ class SourceDifferencesTest {
                         new Promotion.Order("eu", List.of(), false, true),
                         List.of(
                                 HERE.getFirst(),
-                                object("Pipeline", "flow", "mirror: true, " + spec.formatted("charge"))));
+                                object(
+                                        "Pipeline",
+                                        "flow",
+                                        "mirror: true, " + spec.formatted("charge"))));
         var source = survey(List.of(object("Pipeline", "flow", spec.formatted(stage))));
         assertThat(SourceDifferences.of(chosen, source).lacksWork()).isEqualTo(lacksWork);
     }
@@ -159,7 +162,8 @@ class SourceDifferencesTest {
 
     @Test
     void saysWhatTheListMayLack() {
-        String role = "{spec: {allow: [{namespace: 'sh*', consume: ['*'], view: ['%s']}, {namespace: default, view: ['*']}]}}";
+        String role =
+                "{spec: {allow: [{namespace: 'sh*', consume: ['*'], view: ['%s']}, {namespace: default, view: ['*']}]}}";
         assertThat(
                         warnings(
                                 choose(),

@@ -50,7 +50,8 @@ class LogInsideTest {
         while (!Thread.interrupted()) {
             LockSupport.park();
         }
-        try (AutoCloseableLock lock = log.tryWriteLock(TimeDuration.valueOf(20, TimeUnit.SECONDS))) {
+        try (AutoCloseableLock lock =
+                log.tryWriteLock(TimeDuration.valueOf(20, TimeUnit.SECONDS))) {
             gotLock.complete(lock != null);
         } catch (InterruptedException e) {
             gotLock.completeExceptionally(e);

@@ -142,7 +142,8 @@ public final class Admissions {
                     switch (result) {
                         case Accepted accepted -> parts.uses.note(accepted.proof());
                         case Refused refusal
-                                when strict || !refusal.ground().isToleratedIn(parts.config.mode()) ->
+                                when strict
+                                        || !refusal.ground().isToleratedIn(parts.config.mode()) ->
                                 noteRefusal(stranger, method, refusal);
                         case Refused refusal -> {
                             tolerate(stranger, method, refusal.failure());

@@ -156,7 +156,9 @@ record ChangeAnswers(
         MetadataView view = fresh.fresh();
         call.checkpoint().require(AdminOperations.APPLY.name(), call.request().needs());
         List<Problem> refusals =
-                triesAgain.test(view.schemaVersion()) ? HeapNeed.refusals(view, command) : List.of();
+                triesAgain.test(view.schemaVersion())
+                        ? HeapNeed.refusals(view, command)
+                        : List.of();
         if (!refusals.isEmpty()) {
             throw SchemaWireCodec.rejected(refusals);
         }

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives connections the quota of their caller's roles. The mode
- * {@code mixed} slows callers down but refuses none.
+ * Gives connections the quota of their caller's roles. The mode {@code mixed} slows callers down
+ * but refuses none.
  */
 record RoleQuotas(
         Quotas quotas,

@@ -112,11 +112,11 @@ final class SchemaAnswers {
                 Problem.inOrderOf(
                         request.getFilesList().stream().map(file -> file.getName()).toList()));
         return MissingPluginWarnings.warn(
-                        view,
-                        plan,
-                        SchemaWireCodec.plan(plan, consequences)
-                                .addAllProblems(SchemaWireCodec.problems(problems))
-                                .build());
+                view,
+                plan,
+                SchemaWireCodec.plan(plan, consequences)
+                        .addAllProblems(SchemaWireCodec.problems(problems))
+                        .build());
     }
 
     /** The problems that the cluster controller does not look for. */
@@ -192,7 +192,7 @@ final class SchemaAnswers {
                                 .toList(),
                         applied.version());
                 yield MissingPluginWarnings.warn(
-                                view, plan, SchemaWireCodec.applied(plan, consequences, applied));
+                        view, plan, SchemaWireCodec.applied(plan, consequences, applied));
             }
             case MetadataOutcome.Rejected rejected ->
                     throw SchemaWireCodec.rejected(placed(rejected.problems(), plan));
@@ -283,7 +283,8 @@ final class SchemaAnswers {
                     && (ref.kind().isClusterWide() || matches(request.getNamespace(), namespace))
                     && matches(request.getName(), ref.name())
                     && (!request.getHazardous() || isHazardous(object, namedConfigs))) {
-                response.addObjects(info(new Redaction(guard).of(object), view.featureLevel(), growing));
+                response.addObjects(
+                        info(new Redaction(guard).of(object), view.featureLevel(), growing));
             }
         }
         return response.build();

@@ -122,10 +122,7 @@ public final class AdminTokenWatch {
         StoredSecret secret = StoredSecret.of(metadata.get(), hash, verifier);
         var command =
                 new AccessCommand.ReplaceAdminToken(
-                        secret.hash(),
-                        Identity.NODE.id(),
-                        time.millis(),
-                        secret.verifier());
+                        secret.hash(), Identity.NODE.id(), time.millis(), secret.verifier());
         if (!(sender.submit(command).toCompletableFuture().join()
                 instanceof SubmitResult.Done(MetadataOutcome outcome))) {
             report("the cluster controller does not answer. The node keeps trying");

@@ -42,7 +42,9 @@ public sealed interface Authentication {
     enum Ground {
         /** The credentials are missing, or mean nothing to this cluster. */
         UNKNOWN,
-        /** The cluster has Issuers, and none of them accepts the signed token or the certificate. */
+        /**
+         * The cluster has Issuers, and none of them accepts the signed token or the certificate.
+         */
         ISSUER,
         /** The cluster's own token or session was revoked, or has expired. */
         ENDED;

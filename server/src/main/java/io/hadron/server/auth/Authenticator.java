@@ -174,7 +174,10 @@ public final class Authenticator {
         TokenInfo token = view.token(hash);
         if (token != null) {
             return token.isExpired(now)
-                    ? new Refused(Refusals.expired(token.expiresMs()), "Token/" + token.name(), Ground.ENDED)
+                    ? new Refused(
+                            Refusals.expired(token.expiresMs()),
+                            "Token/" + token.name(),
+                            Ground.ENDED)
                     : new Accepted(
                             Identity.token(token.name(), token.roles()),
                             new Proof.Token(token),
@@ -310,7 +313,8 @@ public final class Authenticator {
             }
             case Verdict.Refused(String reason) -> badSignedToken(reason);
 
-            case Verdict.Unavailable(String reason) -> new Refused(Refusals.notReady(reason), "", Ground.ISSUER);
+            case Verdict.Unavailable(String reason) ->
+                    new Refused(Refusals.notReady(reason), "", Ground.ISSUER);
         };
     }
 

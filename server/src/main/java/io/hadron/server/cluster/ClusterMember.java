@@ -148,7 +148,8 @@ public final class ClusterMember implements AutoCloseable {
                                         groups.failedCompactions()),
                         network::send);
         ClusterDuties duties =
-                new ClusterDuties(controller, sync, reports, healing, failover::isDeposing, defaults);
+                new ClusterDuties(
+                        controller, sync, reports, healing, failover::isDeposing, defaults);
         parts =
                 new MemberParts(
                         network,

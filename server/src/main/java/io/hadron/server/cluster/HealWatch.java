@@ -44,7 +44,6 @@ final class HealWatch {
     }
 
     private Healer.Now now() {
-        return new Healer.Now(
-                TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), time.millis());
+        return new Healer.Now(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), time.millis());
     }
 }

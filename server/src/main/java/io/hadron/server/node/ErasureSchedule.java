@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Erases deleted records from the store's files twice a day, so that a run that takes hours still
- * ends within a day of the deletion. A file holds the next time, since restarts must not put it off.
+ * ends within a day of the deletion. A file holds the next time, since restarts must not put it
+ * off.
  */
 final class ErasureSchedule implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ErasureSchedule.class);
@@ -54,13 +55,16 @@ final class ErasureSchedule implements Runnable {
     }
 
     /** Closing the store ends a run. */
-    static void start(Path data, RocksStore store, Supplier<MetadataView> metadata, ScheduledExecutorService timer) {
+    static void start(
+            Path data,
+            RocksStore store,
+            Supplier<MetadataView> metadata,
+            ScheduledExecutorService timer) {
         Erasure erasure = () -> store.eraseDeleted(new ErasureScope(metadata.get(), store)::of);
         Executor thread = run -> Thread.ofPlatform().name("hadron-erase").daemon().start(run);
         var _ =
                 timer.scheduleWithFixedDelay(
-                        new ErasureSchedule(
-                                data, erasure, InstantSource.system(), thread),
+                        new ErasureSchedule(data, erasure, InstantSource.system(), thread),
                         CHECK_SECONDS,
                         CHECK_SECONDS,
                         TimeUnit.SECONDS);

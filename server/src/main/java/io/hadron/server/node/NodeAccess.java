@@ -109,11 +109,7 @@ final class NodeAccess implements PageGuard, AutoCloseable {
         AdminTokenFiles files = new AdminTokenFiles(config.node().data());
         AdminTokenWatch watch =
                 new AdminTokenWatch(
-                        files,
-                        controller,
-                        controller::metadata,
-                        door.audit(),
-                        door.time());
+                        files, controller, controller::metadata, door.audit(), door.time());
         try {
             if (required) {
                 watch.offerFirst(controller.metadata(), self);

@@ -35,7 +35,8 @@ final class NodeMarker {
                             + data
                             + " is mounted, and delete the file.");
         }
-        String found = FirstStart.isUnderWay(data) ? "" : ids(read(data.resolve(NodeIdentity.FILE)));
+        String found =
+                FirstStart.isUnderWay(data) ? "" : ids(read(data.resolve(NodeIdentity.FILE)));
         boolean damaged = found.isEmpty() && Files.exists(data.resolve(SessionWitness.FILE));
         if (!damaged && !found.equals(ids(noted))) {
             throw new NodeStartException(
@@ -73,7 +74,11 @@ final class NodeMarker {
     private static String ids(String properties) {
         return String.join(
                 ", ",
-                properties.lines().filter(line -> line.matches("(cluster|node)=.*")).sorted().toList());
+                properties
+                        .lines()
+                        .filter(line -> line.matches("(cluster|node)=.*"))
+                        .sorted()
+                        .toList());
     }
 
     private static String read(Path path) throws NodeStartException {

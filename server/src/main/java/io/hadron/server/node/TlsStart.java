@@ -14,10 +14,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reads the certificates before the node touches its data, and reports names that they
- * lack.
- */
+/** Reads the certificates before the node touches its data, and reports names that they lack. */
 final class TlsStart {
     private static final Logger LOG = LoggerFactory.getLogger(TlsStart.class);
 

@@ -27,7 +27,8 @@ final class OwnSubjects {
     static Stream<String> of(MetadataView view, QualifiedName stream) {
         return Stream.concat(Stream.of(stream), inputsOfLetters(view, stream).stream())
                 .filter(each -> view.stream(each) != null)
-                .flatMap(each -> Stream.of(KafkaNames.topic(each), each.namespace() + "." + each.name()))
+                .flatMap(each ->
+                        Stream.of(KafkaNames.topic(each), each.namespace() + "." + each.name()))
                 .filter(name -> !isAmbiguous(view, name))
                 .map(name -> Pattern.quote(name) + ENDING);
     }

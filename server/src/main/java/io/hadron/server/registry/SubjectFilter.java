@@ -105,7 +105,8 @@ public final class SubjectFilter {
                 }
             }
         } catch (ParseException e) {
-            LOG.debug("the references of a schema of {} are unreadable, and stay denied", stream, e);
+            LOG.debug(
+                    "the references of a schema of {} are unreadable, and stay denied", stream, e);
         }
     }
 

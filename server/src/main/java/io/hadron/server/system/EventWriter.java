@@ -76,7 +76,8 @@ final class EventWriter implements WriterLoop.Round {
         if (partition == null) {
             throw new RequestFailure(ErrorCode.UNAVAILABLE, "the partition is not open yet");
         }
-        ChangeEvents events = new ChangeEvents(view, source.cluster(), partition.clock().real().wallMs());
+        ChangeEvents events =
+                new ChangeEvents(view, source.cluster(), partition.clock().real().wallMs());
         boolean more = true;
         while (more) {
             more = writeBatch(partition, events);

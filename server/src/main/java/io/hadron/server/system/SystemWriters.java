@@ -80,7 +80,8 @@ public final class SystemWriters implements AutoCloseable {
                         new EventWriter(
                                 host.metadata(), host.partitions(), host.buffers(), source));
         this.samples =
-                new MetricsWriter(figures, producer(SystemStreams.METRICS), source, api.time(), nanoTime);
+                new MetricsWriter(
+                        figures, producer(SystemStreams.METRICS), source, api.time(), nanoTime);
         this.sampling = loop(SystemStreams.METRICS, samples);
         this.loops = List.of(audit, events, sampling);
         this.first = new FirstRecords(host.peers(), this::flush);

@@ -45,7 +45,12 @@ public record ListenerTls(
                 admin = ServedCertificate.open("admin.tls", config.admin().tls());
                 all.add(admin);
             }
-            PortTls main = new PortTls(config, broker, brokerNames, config.refusesPlain(config.listen().tls()));
+            PortTls main =
+                    new PortTls(
+                            config,
+                            broker,
+                            brokerNames,
+                            config.refusesPlain(config.listen().tls()));
             Map<String, PortTls> further = new HashMap<>();
             for (ListenerConfig listener : config.listeners()) {
                 ServedCertificate own = broker;
@@ -58,7 +63,11 @@ public record ListenerTls(
             }
             return new ListenerTls(
                     main,
-                    new PortTls(config, admin, Map.of(), config.refusesPlain(config.admin().tlsOr(config.listen()))),
+                    new PortTls(
+                            config,
+                            admin,
+                            Map.of(),
+                            config.refusesPlain(config.admin().tlsOr(config.listen()))),
                     Map.copyOf(further),
                     List.copyOf(all));
         } catch (TlsFileException e) {

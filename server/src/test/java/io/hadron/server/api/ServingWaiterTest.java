@@ -47,11 +47,10 @@ class ServingWaiterTest {
     private static boolean waits(MetadataView view, Step step) {
         try {
             step.run(
-                    new ServingWaiter(
-                            () -> {
-                                Thread.currentThread().interrupt();
-                                return view;
-                            }));
+                    new ServingWaiter(() -> {
+                        Thread.currentThread().interrupt();
+                        return view;
+                    }));
             return false;
         } catch (InterruptedException _) {
             return true;

@@ -19,7 +19,9 @@ class OpenNodeTokensTest {
             String token = node.token("ci", "viewer");
             try (Line viewer = new Line(node, token)) {
                 assertFailure(
-                        viewer.ask(Method.TOKEN_LIST, null), ErrorCode.FORBIDDEN, "lacks the right");
+                        viewer.ask(Method.TOKEN_LIST, null),
+                        ErrorCode.FORBIDDEN,
+                        "lacks the right");
                 assertThat(node.page("/metrics", token)).startsWith("200");
 
                 node.admin().admin().access().revokeToken("ci");

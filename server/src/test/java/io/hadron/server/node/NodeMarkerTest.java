@@ -36,7 +36,9 @@ class NodeMarkerTest {
             Files.writeString(marker, "\0\0\0\0");
             assertThatThrownBy(() -> node.restart("node.data=" + machine.resolve("empty")))
                     .hasStackTraceContaining("holds no node's id");
-            assertThatThrownBy(() -> node.restart("node.data=" + volume, "node.marker=" + volume.resolve("id")))
+            assertThatThrownBy(() ->
+                            node.restart(
+                                    "node.data=" + volume, "node.marker=" + volume.resolve("id")))
                     .hasStackTraceContaining("must lie outside node.data");
         }
     }

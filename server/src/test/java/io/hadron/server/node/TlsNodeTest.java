@@ -166,7 +166,8 @@ class TlsNodeTest {
     void warnsOfANameThatTheCertificateLacks() {
         ServerConfig config =
                 ConfigLoader.parse(
-                        "test", "listen: {advertisedHost: a.b.test, tls: {certificate: c, key: k}}");
+                        "test",
+                        "listen: {advertisedHost: a.b.test, tls: {certificate: c, key: k}}");
         assertThat(TlsStart.warnings(config, List.of("*.b.test"))).isEmpty();
         assertThat(TlsStart.warnings(config, List.of("*.test")))
                 .singleElement()

@@ -222,8 +222,8 @@ class QuotaWireTest {
 
     @ParameterizedTest
     @CsvSource({"open, ERROR", "mixed, WELCOME"})
-    void onlyMixedAdmitsAConnectionBeyondTheQuota(String mode, FrameKind beyond, @TempDir Path folder)
-            throws Exception {
+    void onlyMixedAdmitsAConnectionBeyondTheQuota(
+            String mode, FrameKind beyond, @TempDir Path folder) throws Exception {
         try (SecuredNode weak = SecuredNode.start(folder, Map.of("HADRON_SECURITY_MODE", mode))) {
             var role =
                     ChangeSet.of(

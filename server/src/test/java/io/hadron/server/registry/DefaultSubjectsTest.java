@@ -54,7 +54,10 @@ class DefaultSubjectsTest {
             InProcessNode.until(() -> !node.adminToken().isEmpty());
             node.apply(STREAMS);
             String large = "s".repeat(100_000);
-            serve(stub, "/schemas/ids/", "{'schema':'" + large + "','references':[{'subject':'money','version':2}]}");
+            serve(
+                    stub,
+                    "/schemas/ids/",
+                    "{'schema':'" + large + "','references':[{'subject':'money','version':2}]}");
             serve(stub, "/schemas/ids/1/subjects", "['orders-value']");
             serve(stub, "/schemas/ids/2/subjects", "['orders-eu-value']");
             serve(stub, "/subjects/", "{'schema':'s'}");

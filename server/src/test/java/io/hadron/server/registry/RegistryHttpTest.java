@@ -42,7 +42,9 @@ class RegistryHttpTest {
                         }
                     });
             RegistryHttp http = client(stub.urlWithPassword(), PATIENCE);
-            var filter = new SubjectFilter(List.of("{namespace}.{stream}-*", "common.*"), () -> Shop.STATE);
+            var filter =
+                    new SubjectFilter(
+                            List.of("{namespace}.{stream}-*", "common.*"), () -> Shop.STATE);
             QualifiedName other = QualifiedName.parse("lab/orders");
 
             assertThat(filter.read(http, QualifiedName.parse("shop/orders"), "", 1).body())

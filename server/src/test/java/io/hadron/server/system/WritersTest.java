@@ -134,7 +134,9 @@ class WritersTest {
 
     @Test
     void everyTenSecondsASampleHasTheGrowthOfTheBusiest() throws Exception {
-        MetricsWriter metrics = new MetricsWriter(this::figures, producer, SOURCE, InstantSource.system(), () -> nanos);
+        MetricsWriter metrics =
+                new MetricsWriter(
+                        this::figures, producer, SOURCE, InstantSource.system(), () -> nanos);
         records = 5;
         assertThat(metrics.run()).isEqualTo(10_000);
         nanos = 9_000_000_000L;
@@ -158,7 +160,9 @@ class WritersTest {
 
     @Test
     void aWatchedNodeSamplesEveryTwoSecondsForAWhile() throws Exception {
-        MetricsWriter metrics = new MetricsWriter(this::figures, producer, SOURCE, InstantSource.system(), () -> nanos);
+        MetricsWriter metrics =
+                new MetricsWriter(
+                        this::figures, producer, SOURCE, InstantSource.system(), () -> nanos);
         metrics.run();
         metrics.hurry();
         nanos = 2_000_000_000L;

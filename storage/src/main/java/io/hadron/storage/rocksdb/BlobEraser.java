@@ -175,12 +175,11 @@ final class BlobEraser {
             return;
         }
         List<TableEraser.KeyRange> ranges = new ArrayList<>();
-        offsets.forEach(
-                (group, moved) ->
-                        ranges.add(
-                                new TableEraser.KeyRange(
-                                        Keys.logSeek(group, moved.getMin()),
-                                        Keys.logSeek(group, moved.getMax() + 1))));
+        offsets.forEach((group, moved) ->
+                ranges.add(
+                        new TableEraser.KeyRange(
+                                Keys.logSeek(group, moved.getMin()),
+                                Keys.logSeek(group, moved.getMax() + 1))));
         engine.flushMemtables();
         tables.compact(engine.log(), ranges);
         offsets.clear();

@@ -96,7 +96,9 @@ record PayloadEraser(
         try (JournalReader reader = new JournalReader(paths.payloads())) {
             JournalFrame first = reader.first(file.number());
             JournalReader.Commit commit =
-                    first != null && first.at().file() == file.number() ? reader.nextEvenIfCut(first.at()) : null;
+                    first != null && first.at().file() == file.number()
+                            ? reader.nextEvenIfCut(first.at())
+                            : null;
             while (commit != null) {
                 Changes.forEachKey(commit.changes(), found::addChange);
                 JournalFrame frame = commit.frame();

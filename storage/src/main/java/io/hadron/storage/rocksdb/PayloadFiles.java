@@ -272,7 +272,10 @@ final class PayloadFiles implements AutoCloseable {
         sealedBytes.addAndGet(-file.end());
         Path path = path(file.number());
         boolean fits = file.end() >= policy.fileBytes() / 2 && file.end() <= 2 * policy.fileBytes();
-        if (spare && fits && file.number() != keptFromReuse && GradualFileDeleter.hasOneName(path)) {
+        if (spare
+                && fits
+                && file.number() != keptFromReuse
+                && GradualFileDeleter.hasOneName(path)) {
             Path renamed =
                     Files.move(path, spares.path(file.number()), StandardCopyOption.ATOMIC_MOVE);
             // Closing waits for the reads that are under way.

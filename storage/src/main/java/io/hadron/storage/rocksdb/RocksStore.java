@@ -346,14 +346,15 @@ public final class RocksStore implements Store {
     }
 
     /**
-     * Removes users' deleted values from the files. It may take hours, and needs a
-     * platform thread that nobody interrupts. One call at a time.
+     * Removes users' deleted values from the files. It may take hours, and needs a platform thread
+     * that nobody interrupts. One call at a time.
      *
      * @param userData tells for a control group, also a deleted one, where it has such values
      * @throws IOException if a part is left; the store goes on
      * @throws StoreClosedException if the store closes before the end
      */
-    public void eraseDeleted(LongFunction<UserData> userData) throws IOException, InterruptedException {
+    public void eraseDeleted(LongFunction<UserData> userData)
+            throws IOException, InterruptedException {
         uses.acquire();
         try {
             faults.requireNone();

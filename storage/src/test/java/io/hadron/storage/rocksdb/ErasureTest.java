@@ -107,7 +107,14 @@ class ErasureTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, false", "100, true", "2000, false", "2000, true", "9000, false", "9000, true"})
+    @CsvSource({
+        "100, false",
+        "100, true",
+        "2000, false",
+        "2000, true",
+        "9000, false",
+        "9000, true"
+    })
     void deletedValuesLeaveAllFilesAndTheOthersStay(int size, boolean old) throws Exception {
         List<Map<Long, ByteBuffer>> before;
         try (RocksStore store = fixture.create()) {

@@ -126,7 +126,8 @@ class ComposeFileTest {
                                     + one.addressForClients(config.listen(), one.port()))
                     .containsExactly("HADRON " + name + ":7410", "KAFKA " + name + ":9102");
             int port = config.kafka().port();
-            assertThat(map(added.get(name)).get("ports")).isEqualTo(List.of("127.0.0.1:" + port + ":" + port));
+            assertThat(map(added.get(name)).get("ports"))
+                    .isEqualTo(List.of("127.0.0.1:" + port + ":" + port));
         });
     }
 

@@ -28,13 +28,29 @@ public record CopyRequest(
     /** Only a copy that may hold the formats of feature level 14 asks for ids. */
     public CopyRequest withIds() {
         return new CopyRequest(
-                streamId, partition, proof, from, until, passesUndecided, true, takesDense, passesDamage);
+                streamId,
+                partition,
+                proof,
+                from,
+                until,
+                passesUndecided,
+                true,
+                takesDense,
+                passesDamage);
     }
 
     /** Returns a request that a dense stream refuses. */
     public CopyRequest spacedOnly() {
         return new CopyRequest(
-                streamId, partition, proof, from, until, passesUndecided, wantsIds, false, passesDamage);
+                streamId,
+                partition,
+                proof,
+                from,
+                until,
+                passesUndecided,
+                wantsIds,
+                false,
+                passesDamage);
     }
 
     /** Asks for all decided batches that the copy lacks. */

@@ -14,10 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock gives events their time; null = the machine's clock
  */
 public record Relay(
-        NodeRoutes routes,
-        @Nullable PinnedTls tls,
-        String voucher,
-        @Nullable InstantSource clock) {
+        NodeRoutes routes, @Nullable PinnedTls tls, String voucher, @Nullable InstantSource clock) {
     Hello nameIn(Hello hello) {
         Hello.Builder relayed = hello.toBuilder().setVoucher(voucher);
         if (tls != null && !voucher.isEmpty() && hello.getToken().isEmpty()) {

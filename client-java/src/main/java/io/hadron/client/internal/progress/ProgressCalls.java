@@ -61,7 +61,9 @@ public final class ProgressCalls {
                         .thenCompose(found -> new ProgressRound(lane, found, scope).run()));
     }
 
-    /** Returns a number that rises with each change of an object. The caller must see the stream. */
+    /**
+     * Returns a number that rises with each change of an object. The caller must see the stream.
+     */
     public long schemaVersion(String stream) {
         return await(() -> find(List.of(stream), false)).getSchemaVersion();
     }

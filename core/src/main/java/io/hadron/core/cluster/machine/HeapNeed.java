@@ -30,13 +30,15 @@ import java.util.TreeMap;
 
 /**
  * Computes the heap that nodes need for their partitions and documents, and refuses change sets for
- * which a node has too little. The check comes before the command is sent: the machine itself must not refuse
- * what older nodes accept.
+ * which a node has too little. The check comes before the command is sent: the machine itself must
+ * not refuse what older nodes accept.
  */
 public final class HeapNeed {
     private static final long MIB = 1L << 20;
 
-    /** Labels, stages and the other variable parts of documents may take this fraction of a heap. */
+    /**
+     * Labels, stages and the other variable parts of documents may take this fraction of a heap.
+     */
     private static final int DOCUMENT_SHARE = 16;
 
     /** A branch is never forgotten. It takes up to 512 bytes, and all may take 1/32 of a heap. */
@@ -94,8 +96,7 @@ public final class HeapNeed {
             for (DesiredObject object : objects) {
                 SchemaObject now = view.object(object.ref());
                 long before = now == null ? 0 : documentBytes(now.meta().labels(), now.spec());
-                addedBytes +=
-                        Math.max(0, documentBytes(object.labels(), object.spec()) - before);
+                addedBytes += Math.max(0, documentBytes(object.labels(), object.spec()) - before);
             }
         }
         MetadataState next = MetadataMachine.apply(state, state.version() + 1, command).state();
@@ -241,7 +242,9 @@ public final class HeapNeed {
                 "start it with "
                         + setting(after)
                         + " (HADRON_HEAP), or make fewer partitions"
-                        + (added > 0 ? ": " + fit + " more fit" : ", consumer groups or pipelines"));
+                        + (added > 0
+                                ? ": " + fit + " more fit"
+                                : ", consumer groups or pipelines"));
     }
 
     /**

@@ -34,7 +34,11 @@ record ResizeApplier(MetadataState state, MetadataEditor editor) {
     void markStored(long timeMs) {
         for (StreamInfo stream :
                 state.streams().stream().filter(ReplicaGrowth.growing(state)).toList()) {
-            var _ = store(stream, stream.spec().withReplicas(stream.spec().replicas(), true), timeMs);
+            var _ =
+                    store(
+                            stream,
+                            stream.spec().withReplicas(stream.spec().replicas(), true),
+                            timeMs);
             editor.put(editor.counters().withSchemaVersion(editor.version()));
         }
     }

@@ -40,7 +40,6 @@ public final class ReplicaCost {
 
     private final MetadataView view;
 
-
     /** By stream: the heap for its groups and pipelines on one replica. */
     private final Map<ObjectId, Long> readerBytes = new TreeMap<>();
 
@@ -65,9 +64,7 @@ public final class ReplicaCost {
         readerBytes.forEach((stream, bytes) -> {
             if (bytes > 0) {
                 for (ControlGroup group : view.controlGroupsOf(ControlGroupKind.SCC, stream)) {
-                    group.holders()
-                            .forEach(node ->
-                                    readersOnNode.merge(node, bytes, Long::sum));
+                    group.holders().forEach(node -> readersOnNode.merge(node, bytes, Long::sum));
                 }
             }
         });

@@ -144,13 +144,17 @@ public final class ConnectedWorker {
         return suspect != null && holds(suspect) ? suspect.offeredMs + LONGEST_TURN_MS : 0;
     }
 
-    /** Tells whether a task must wait, because a suspect would share the worker with a last attempt or another suspect. */
+    /**
+     * Tells whether a task must wait, because a suspect would share the worker with a last attempt
+     * or another suspect.
+     */
     boolean keepsApart(StageRun run, long nowMs) {
         if (!run.isSuspect()) {
             return run.isAtLastAttempt() && suspectTurnEndMs() > nowMs;
         }
         // A steady flow of last attempts must not starve the suspect.
-        return suspectTurnEndMs() > nowMs || (holdsLastAttempt() && run.dueMs() + LONGEST_TURN_MS > nowMs);
+        return suspectTurnEndMs() > nowMs
+                || (holdsLastAttempt() && run.dueMs() + LONGEST_TURN_MS > nowMs);
     }
 
     private boolean holdsLastAttempt() {

@@ -185,8 +185,7 @@ final class TaskDispatcher {
 
     /** Suspects run apart, so that only the guilty one uses up its attempts. */
     private boolean suits(ConnectedWorker worker, StageRun run) {
-        return !worker.keepsApart(run, clock.nowMs())
-                && keys(worker).suits(worker, run);
+        return !worker.keepsApart(run, clock.nowMs()) && keys(worker).suits(worker, run);
     }
 
     private TaskKeyChooser keys(ConnectedWorker worker) {

@@ -9,8 +9,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Since when a pipeline has run in this cluster under the rules of feature level 20, its pauses since
- * then, and its {@linkplain HoldChanged hold}. A copy does not include it. Part of the stored format.
+ * Since when a pipeline has run in this cluster under the rules of feature level 20, its pauses
+ * since then, and its {@linkplain HoldChanged hold}. A copy does not include it. Part of the stored
+ * format.
  */
 public final class PipelineClock {
     private static final int MOST_PAUSES = 64;

@@ -167,7 +167,10 @@ class MetadataSharesTest {
                         .mapToObj(i -> Wishes.stream(namespace + "/l" + i, 1))
                         .map(plain ->
                                 new DesiredObject(
-                                        plain.name(), new Labels(labels), plain.spec(), Origin.NONE))
+                                        plain.name(),
+                                        new Labels(labels),
+                                        plain.spec(),
+                                        Origin.NONE))
                         .toArray(DesiredObject[]::new));
     }
 

@@ -36,7 +36,9 @@ final class LinkRoutes {
                             "A mirror such as shop/orders, or a pattern. Default: all of the link.")
                     .repeated();
     private static final Param<Boolean> ACCEPT_LOSS =
-            Param.flag("acceptLoss", "Also if the source is gone, a mirror is behind, or a group, pipeline or connector stays behind.");
+            Param.flag(
+                    "acceptLoss",
+                    "Also if the source is gone, a mirror is behind, or a group, pipeline or connector stays behind.");
 
     private static final Param<Boolean> REPLACE =
             Param.flag("replace", "Follow the ACLs also for documents that exist already.");

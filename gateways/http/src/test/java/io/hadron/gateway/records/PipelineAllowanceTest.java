@@ -56,7 +56,8 @@ class PipelineAllowanceTest {
                 Patience.await()
                         .until(
                                 () -> node.http().get(route).ok(),
-                                status -> status.path("problems").toString().contains("disk quota"));
+                                status ->
+                                        status.path("problems").toString().contains("disk quota"));
         assertThat(held.path("open").asInt()).isBetween(60, 80);
 
         limit("1GiB");

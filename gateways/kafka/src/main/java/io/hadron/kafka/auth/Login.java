@@ -357,7 +357,8 @@ public final class Login {
 
     /** After a failed renewal, the weaker modes may still admit a new connection. */
     private boolean isFinal(Failure failure) {
-        return (required || scram != null || door == null) && failure.getCode() == ErrorCode.UNAUTHORIZED.number();
+        return (required || scram != null || door == null)
+                && failure.getCode() == ErrorCode.UNAUTHORIZED.number();
     }
 
     private void reject(Exchange<?> exchange, String cause) {

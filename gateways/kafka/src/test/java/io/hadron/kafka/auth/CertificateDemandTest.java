@@ -27,7 +27,8 @@ class CertificateDemandTest {
                 .tls(
                         TlsOptions.defaults()
                                 .withAuthorities(files.authority())
-                                .withCertificate(files.clientCertificate(name), files.clientKey(name)));
+                                .withCertificate(
+                                        files.clientCertificate(name), files.clientKey(name)));
     }
 
     @Test
@@ -54,8 +55,8 @@ class CertificateDemandTest {
                 plain.send(new ApiVersionsRequestData(), 0);
                 assertThat(plain.isClosedByNode()).isTrue();
             }
-            assertThatThrownBy(() ->
-                            URI.create(node.base() + "/metrics").toURL().openStream().close())
+            assertThatThrownBy(
+                            () -> URI.create(node.base() + "/metrics").toURL().openStream().close())
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("code: 403");
 

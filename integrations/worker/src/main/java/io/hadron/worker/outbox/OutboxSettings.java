@@ -90,7 +90,9 @@ final class OutboxSettings {
         return OutboxConfig.parse(new SourceFile("", root.toString()), Map.of());
     }
 
-    /** Reads user, password and authorities, and turns off the logins of the worker's own account. */
+    /**
+     * Reads user, password and authorities, and turns off the logins of the worker's own account.
+     */
     static Map<String, String> login(Context context) {
         Map<String, String> login = new HashMap<>();
         String url = context.account().text("endpoint");

@@ -55,7 +55,8 @@ public record SavedPartition(
     /** Returns true if some records were deleted before a point of the chain could save them. */
     public boolean lacksRecords() {
         Continuity copied = continuity();
-        return lostOffsets > 0 || (copied.lostOffsets() > damaged.count() && copied.lostEnd() > first);
+        return lostOffsets > 0
+                || (copied.lostOffsets() > damaged.count() && copied.lostEnd() > first);
     }
 
     /** Throws {@link IllegalArgumentException} if the proof is malformed. */

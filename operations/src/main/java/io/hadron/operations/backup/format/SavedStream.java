@@ -43,7 +43,8 @@ public record SavedStream(
                 : Optional.of(
                         "the damaged offsets "
                                 + String.join(
-                                        ", ", places.subList(0, Math.min(MOST_NAMED, places.size())))
+                                        ", ",
+                                        places.subList(0, Math.min(MOST_NAMED, places.size())))
                                 + (places.size() > MOST_NAMED ? ", and of more partitions" : "")
                                 + " (the cluster could not read them, and an earlier point may have them; for a tiered stream, put the pack back or see hadron tier accept-loss)");
     }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param problems the bad files
  * @param incomplete the number of points that lack something which their run should have saved
  */
-public record VerifyResult(boolean ok, long points, long bytes, List<Damage> problems, long incomplete) {
+public record VerifyResult(
+        boolean ok, long points, long bytes, List<Damage> problems, long incomplete) {
 
     /**
      * A bad file.

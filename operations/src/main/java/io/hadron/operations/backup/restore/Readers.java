@@ -170,7 +170,8 @@ final class Readers {
 
     private @Nullable String pauseOf(Draft draft) {
         String paused =
-                draft.ref() + (draft.paused() ? " is paused, as it was at the point" : " is paused");
+                draft.ref()
+                        + (draft.paused() ? " is paused, as it was at the point" : " is paused");
         return switch (draft.ref().kind()) {
             case "Connector" ->
                     draft.ref()

@@ -27,7 +27,12 @@ class ChangeSetsTest {
         List<Draft> drafts = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             drafts.add(draft("Stream", "shop", "s" + i, "spec: {partitions: 400}"));
-            drafts.add(draft("Pipeline", "shop", "p" + i, "spec: {input: s0, stages: " + stages + "}"));
+            drafts.add(
+                    draft(
+                            "Pipeline",
+                            "shop",
+                            "p" + i,
+                            "spec: {input: s0, stages: " + stages + "}"));
         }
         int count = 0;
         for (var set : new ChangeSets(drafts, Draft::document, Map.of()).sets) {

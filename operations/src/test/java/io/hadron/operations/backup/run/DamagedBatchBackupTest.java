@@ -52,7 +52,8 @@ class DamagedBatchBackupTest {
             assertThat(verified.failure()).hasMessageContaining("the damaged offsets " + offset);
 
             var copy =
-                    new RestoreOptions(null, List.of("default/orders"), "default/copy", null, false);
+                    new RestoreOptions(
+                            null, List.of("default/orders"), "default/copy", null, false);
             assertThat(Restore.run(rig, rig.store, copy).lacked())
                     .singleElement()
                     .asString()

@@ -90,7 +90,10 @@ public final class ProducerBatchChecks {
      * @param latestMs the latest time on the clocks of all nodes
      */
     public ProducerBatchChecks(
-            LimitsConfig node, InstantSource time, LongSupplier latestMs, IntSupplier featureLevel) {
+            LimitsConfig node,
+            InstantSource time,
+            LongSupplier latestMs,
+            IntSupplier featureLevel) {
         this.featureLevel = featureLevel;
         this.node = node;
         this.time = time;

@@ -60,10 +60,8 @@ public final class ServingWaiter {
      * @param version of the metadata that first contained the change
      */
     public void await(List<ObjectRef> objects, long version) throws InterruptedException {
-        awaitUntil(
-                () ->
-                        metadata.get().version() >= version
-                                && objects.stream().allMatch(this::serves));
+        awaitUntil(() ->
+                metadata.get().version() >= version && objects.stream().allMatch(this::serves));
     }
 
     /**

@@ -55,8 +55,7 @@ final class PromotionAnswers {
                                 mirror.getRevision(),
                                 mirror.getEndsList()));
             }
-            return new MirrorCommand.Promote(
-                    mirrors, request.getAcceptLoss(), time.millis());
+            return new MirrorCommand.Promote(mirrors, request.getAcceptLoss(), time.millis());
         } catch (IllegalArgumentException e) {
             throw new RequestFailure(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage()));
         }

@@ -42,8 +42,11 @@ public final class RegistryOperations {
     private RegistryOperations(NodeParts parts) {
         SchemaRegistryConfig config = parts.config().schemaRegistry();
         boolean unlimited =
-                config.subjects().isEmpty() && parts.config().security().mode() == SecurityMode.OPEN;
-        subjects = new SubjectFilter(unlimited ? SubjectFilter.ALL : config.subjects(), parts.metadata());
+                config.subjects().isEmpty()
+                        && parts.config().security().mode() == SecurityMode.OPEN;
+        subjects =
+                new SubjectFilter(
+                        unlimited ? SubjectFilter.ALL : config.subjects(), parts.metadata());
         registry = config.isSet() ? new RegistryHttp(config.access(), RegistryHttp.PATIENCE) : null;
     }
 

@@ -69,7 +69,8 @@ public final class SchemaMemory {
                 case ChangeSet changes ->
                         fitChange(view, ChangeHeap.of(view, changes.objects(), changes.deletes()));
                 case GetRequest list when list.getName().isEmpty() -> resize(ofList(view, list));
-                case ObjectRef ref when view.object(ref) instanceof SchemaObject.StreamInfo stream ->
+                case ObjectRef ref
+                        when view.object(ref) instanceof SchemaObject.StreamInfo stream ->
                         resize((long) DESCRIBED_PARTITION_BYTES * stream.spec().partitions());
                 default -> {}
             }
@@ -84,7 +85,9 @@ public final class SchemaMemory {
             resize(bytes);
         }
 
-        /** A list beyond the limit is not refused, since operators need it to shrink the cluster. */
+        /**
+         * A list beyond the limit is not refused, since operators need it to shrink the cluster.
+         */
         private void resize(long bytes) throws RequestFailure, InterruptedException {
             int wanted = bytes <= FREE_BYTES ? 0 : (int) (Math.min(bytes, mostBytes) / 1024);
             if (wanted < held) {

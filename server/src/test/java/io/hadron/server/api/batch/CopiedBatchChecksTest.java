@@ -37,7 +37,8 @@ class CopiedBatchChecksTest {
                         1,
                         1,
                         1);
-        return new ProducerBatchChecks(limits, InstantSource.system(), System::currentTimeMillis, () -> level);
+        return new ProducerBatchChecks(
+                limits, InstantSource.system(), System::currentTimeMillis, () -> level);
     }
 
     /** Returns a batch of this many records of 1 MiB, whose frame declares a window of 128 MiB. */

@@ -101,7 +101,8 @@ final class ElectionFaults {
     private long failedVotes(List<Node> nodes) throws IOException {
         long count = 0;
         for (Node node : nodes) {
-            String output = Files.readString(trial.work().resolve(node.name() + ".out"), ISO_8859_1);
+            String output =
+                    Files.readString(trial.work().resolve(node.name() + ".out"), ISO_8859_1);
             count += output.lines().filter(line -> line.contains("raft-meta")).count();
         }
         return count;

@@ -194,7 +194,9 @@ final class Sights {
                             Map.entry(
                                     "com.rabbitmq..",
                                     List.of("io.hadron.rabbitmq", "io.hadron.bench.rabbitmq")),
-                            Map.entry("com.nimbusds..", List.of("io.hadron.server.oidc", "io.hadron.server.registry")),
+                            Map.entry(
+                                    "com.nimbusds..",
+                                    List.of("io.hadron.server.oidc", "io.hadron.server.registry")),
                             Map.entry(
                                     "org.bouncycastle..",
                                     List.of(

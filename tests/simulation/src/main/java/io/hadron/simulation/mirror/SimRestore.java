@@ -137,13 +137,18 @@ final class SimRestore {
     private void resume(Surroundings operator) {
         ObjectId id =
                 Objects.requireNonNull(
-                                scene.controller().state().pipeline(MirrorObjects.RESTORED_PIPELINE))
+                                scene.controller()
+                                        .state()
+                                        .pipeline(MirrorObjects.RESTORED_PIPELINE))
                         .id();
         PipelineLink link = operator.connectToPipeline(partition, (_, _) -> {});
         if (link != null) {
             link.order(
                     PipelineOrderRequest.newBuilder()
-                            .setAt(PipelineAt.newBuilder().setGroup(partition).setPipeline(id.value()))
+                            .setAt(
+                                    PipelineAt.newBuilder()
+                                            .setGroup(partition)
+                                            .setPipeline(id.value()))
                             .setOrder(PipelineOrder.ORDER_RESUME)
                             .build(),
                     _ -> {});
