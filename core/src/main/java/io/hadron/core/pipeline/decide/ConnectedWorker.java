@@ -4,6 +4,7 @@ import io.hadron.core.model.ObjectId;
 import io.hadron.core.pipeline.model.PipelineLimits;
 import io.hadron.core.pipeline.state.PipelineState;
 import io.hadron.core.pipeline.state.StageQueue;
+import io.hadron.core.pipeline.state.StageRun;
 import io.hadron.core.pipeline.view.PipelinesView;
 import java.util.ArrayDeque;
 import java.util.Deque;
