@@ -672,7 +672,7 @@ export interface Finding {
   /** critical if work is refused, or data is at risk */
   severity: 'critical' | 'warning';
   /** a stable word for the trouble */
-  kind: 'node-down' | 'no-controller' | 'only-copy' | 'awaited-witness' | 'possible-loss' | 'healing-blocked' | 'no-spare-node' | 'lost-replicas' | 'tier-unreachable' | 'tier-damaged' | 'tier-conflict' | 'tier-owner' | 'tier-unseen' | 'tier-behind' | 'lost-records' | 'held-records' | 'low-disk' | 'disk-quota' | 'no-kafka-listener' | 'missing-listener' | 'shared-address' | 'issuer-without-keys' | 'open-issuer' | 'cannot-check' | 'cannot-write' | 'failed-compaction' | 'stopped-mirror' | 'broken-link' | 'lagging-mirror' | 'lost-offsets' | 'stray-records' | 'stuck-schedule' | 'skipped-times' | 'worker-down' | 'low-memory' | 'halted-connector' | 'halted-job' | 'parked-connector' | 'failing-connector' | 'lagging-connector' | 'skipped-records' | 'missed-tombstones' | 'no-worker' | 'unknown-outcome' | 'parked-stage' | 'evaded-unique' | 'unclaimed-events' | 'untyped-input' | 'old-revision' | 'blocked-key' | 'offset-past-end' | 'lag-without-members' | 'dead-letters' | 'old-transaction' | 'two-replicas' | 'ignored-config' | 'expiring-certificate';
+  kind: 'node-down' | 'no-controller' | 'only-copy' | 'awaited-witness' | 'possible-loss' | 'healing-blocked' | 'no-spare-node' | 'lost-replicas' | 'tier-unreachable' | 'tier-damaged' | 'tier-conflict' | 'tier-owner' | 'tier-unseen' | 'tier-behind' | 'lost-records' | 'held-records' | 'low-disk' | 'disk-quota' | 'no-kafka-listener' | 'missing-listener' | 'shared-address' | 'issuer-without-keys' | 'open-issuer' | 'cannot-check' | 'cannot-write' | 'failed-compaction' | 'stopped-mirror' | 'broken-link' | 'lagging-mirror' | 'incomplete-mirror' | 'lost-offsets' | 'stray-records' | 'awaits-resume' | 'stuck-schedule' | 'skipped-times' | 'worker-down' | 'low-memory' | 'halted-connector' | 'halted-job' | 'parked-connector' | 'failing-connector' | 'lagging-connector' | 'skipped-records' | 'missed-tombstones' | 'no-worker' | 'unknown-outcome' | 'parked-stage' | 'evaded-unique' | 'unclaimed-events' | 'untyped-input' | 'old-revision' | 'blocked-key' | 'offset-past-end' | 'lag-without-members' | 'dead-letters' | 'old-transaction' | 'two-replicas' | 'ignored-config' | 'expiring-certificate';
   /** such as `Group/shop/billing`, `Node/2` or `Cluster` */
   object: string;
   /** the trouble, for people */
@@ -2868,7 +2868,7 @@ export interface ScheduleStatus {
   state: 'waiting' | 'paused' | 'following' | 'overdue' | 'ahead' | 'unknown';
   /** whether it is paused, also if the state is unknown */
   paused: boolean;
-  /** why it is overdue, ahead or unknown; otherwise empty */
+  /** why it is overdue, ahead or unknown, or paused without an order; otherwise empty */
   problem: string;
   /** up to five next times */
   next: string[];
@@ -3029,7 +3029,7 @@ export interface SessionStateSignedIn {
   expires: string | null;
   /** whether its token comes from a login */
   session: boolean;
-  /** the node's security mode; only `required` enforces rights */
+  /** the node's security mode; `mixed` enforces no rights, and `open` none for `anonymous` */
   mode: 'open' | 'mixed' | 'required';
   /** its roles as YAML documents */
   documents: string[];
@@ -3191,7 +3191,7 @@ export interface StreamSpec {
   type?: 'Standard' | 'OutTable';
   /** Can only grow. By default unchanged, and usually 1 for a new stream. */
   partitions?: number;
-  /** Copies of each partition. By default unchanged, or usually up to 3. */
+  /** Copies of each partition. By default unchanged. A new stream usually gets 3, as soon as there are enough nodes. */
   replicas?: number;
   /** Which records are kept. By default all. */
   retention?: {
@@ -3249,8 +3249,10 @@ export interface StreamSpec {
     stream?: string;
     /** The topic at the source, in place of stream, if the link leads to Kafka. */
     topic?: string;
-    /** Also copies the offsets of Kafka's groups. */
+    /** Copies the offsets of Kafka's groups in spite of recordsOnly. A written false implies recordsOnly. */
     kafkaGroups?: boolean;
+    /** The link adds none of the source's groups, pipelines and connectors. */
+    recordsOnly?: boolean;
     /** Written by a running restore, in place of link. */
     restore?: string;
   };
@@ -3558,7 +3560,7 @@ export interface ZonedScheduleStatus {
   state: 'waiting' | 'paused' | 'following' | 'overdue' | 'ahead' | 'unknown';
   /** whether it is paused, also if the state is unknown */
   paused: boolean;
-  /** why it is overdue, ahead or unknown; otherwise empty */
+  /** why it is overdue, ahead or unknown, or paused without an order; otherwise empty */
   problem: string;
   /** up to five next times */
   next: string[];

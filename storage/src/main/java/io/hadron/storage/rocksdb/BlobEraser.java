@@ -99,14 +99,14 @@ final class BlobEraser {
                         file,
                         () -> {
                             FileNotes scanned = new FileNotes();
-                            keys(file).forEach(scanned::addBatch);
+                            keys(file).forEach(key -> scanned.addBatch(ByteBuffer.wrap(key)));
                             return scanned;
                         });
         return notes.hasDeleted(found) || notes.mayHaveReplaced(found);
     }
 
-    private static List<ByteBuffer> keys(Path file) throws IOException {
-        List<ByteBuffer> keys = new ArrayList<>();
+    private static List<byte[]> keys(Path file) throws IOException {
+List<byte[]> keys = new ArrayList<>();
         long end = Files.size(file) - FOOTER_BYTES;
         try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             in.skipNBytes(FILE_HEADER_BYTES);
@@ -120,7 +120,7 @@ final class BlobEraser {
                 byte[] key = new byte[Keys.LOG_KEY_BYTES];
                 in.readFully(key);
                 in.skipNBytes(valueBytes);
-                keys.add(ByteBuffer.wrap(key));
+                keys.add(key);
                 at += RECORD_HEADER_BYTES + keyBytes + valueBytes;
             }
         }
@@ -137,17 +137,16 @@ final class BlobEraser {
         space.requireRoom(size);
         List<Relocation.MovedBatch> step = new ArrayList<>();
         long stepFrom = movedBytes;
-        for (ByteBuffer key : keys(file)) {
-            long group = key.getLong(0);
-            byte[] batch = tables.reclaimer().isStopping() ? null : read(key.array());
+        for (byte[] key : keys(file)) { long group = ByteBuffer.wrap(key).getLong(0);
+            byte[] batch = tables.reclaimer().isStopping() ? null : read(key);
             if (batch != null) {
                 step.add(
                         new Relocation.MovedBatch(
-                                group, key.array(), null, ByteBuffer.wrap(batch)));
+                                group, key, null, ByteBuffer.wrap(batch)));
                 movedBytes += batch.length;
             }
             offsets.computeIfAbsent(group, _ -> new LongSummaryStatistics())
-                    .accept(key.getLong(Keys.GROUP_BYTES));
+                    .accept(ByteBuffer.wrap(key).getLong(Keys.GROUP_BYTES));
             if (movedBytes - stepFrom >= STEP_BYTES) {
                 long start = System.nanoTime();
                 tables.commit(new Relocation(step));
