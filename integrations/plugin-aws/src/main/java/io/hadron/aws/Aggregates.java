@@ -117,7 +117,8 @@ final class Aggregates {
         return fields.stream().filter(field -> field.number() == number).toList();
     }
 
-    private static List<Field> fields(ByteBuffer in) {
+    private static List<Field> fields(ByteBuffer message) {
+        ByteBuffer in = message.duplicate();
         List<Field> fields = new ArrayList<>();
         while (in.hasRemaining()) {
             int tag = varint(in);

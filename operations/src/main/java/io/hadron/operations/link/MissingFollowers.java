@@ -9,7 +9,7 @@ import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.machine.HeapNeed;
-import io.hadron.core.cluster.planner.ChangeHeap;
+
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.planner.StreamDefaults;
@@ -18,6 +18,7 @@ import io.hadron.core.model.Kind;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Problem;
+import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.RedriveMarks;
 import io.hadron.core.model.ScheduleSpec;
@@ -123,10 +124,12 @@ public final class MissingFollowers {
                     open.keySet().removeAll(tried.values());
                 }
             }
-            // A change set that is too large for the heap says nothing about its documents.
+            // A change set that exceeds a limit says nothing about its single documents.
             if (tried.size() > 1
                     && problems.stream()
-                            .anyMatch(each -> each.advice().equals(ChangeHeap.ADVICE))) {
+                            .anyMatch(each ->
+                                    each.code() == ProblemCode.LIMIT_EXCEEDED
+                                            && !tried.containsKey(each.place().file()))) {
                 most = tried.size() / 2;
                 continue;
             }

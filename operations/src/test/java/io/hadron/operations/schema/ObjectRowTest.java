@@ -11,12 +11,16 @@ class ObjectRowTest {
     @Test
     void aListHasTheRowsOfItsSingleObjects() {
         try (LocalCall call = LocalCall.start()) {
-            call.client().applyYaml("{kind: Stream, metadata: {name: z, labels: {team: a}}}");
+            call.client().applyYaml("{kind: Stream, metadata: {name: y}, spec: {replicas: 1}}");
+            call.client()
+                    .applyYaml(
+                            "{kind: Stream, metadata: {name: z, labels: {team: a}}, spec: {replicas: 1}}");
             List<ObjectInfo> objects = ObjectOperations.list(call, "", "");
             assertThat(ObjectRow.all(objects))
                     .isEqualTo(objects.stream().map(ObjectRow::of).toList());
             List<ObjectRow> streams = ObjectRow.all(ObjectOperations.list(call, "Stream", ""));
-            assertThat(streams.get(0).object().spec()).isSameAs(streams.get(1).object().spec());
+            assertThat(streams.getLast().object().spec())
+                    .isSameAs(streams.get(streams.size() - 2).object().spec());
         }
     }
 }

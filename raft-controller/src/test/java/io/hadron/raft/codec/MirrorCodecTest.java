@@ -73,6 +73,9 @@ class MirrorCodecTest {
         MirrorState lacking = MirrorState.NONE.withLeftBehind("Group/a/g");
         assertThat(MirrorCodec.decode(MirrorCodec.encode(lacking))).isEqualTo(lacking);
         assertThat(MirrorCodec.decode(MirrorCodec.encode(mirror))).isEqualTo(mirror);
+        MirrorState restored =
+                MirrorState.promoted(new MirrorSpec.Restored("t"), List.of(ID), List.of(6L), 9);
+        assertThat(MirrorCodec.decode(MirrorCodec.encode(restored))).isEqualTo(restored);
         MirrorState promoted = MirrorState.promoted(mirror, List.of(), List.of(6L, -1L), 0);
         assertThat(MirrorCodec.decode(MirrorCodec.encode(promoted)).promotedEnds())
                 .containsExactly(6L, -1L);
@@ -143,7 +146,7 @@ class MirrorCodecTest {
                                 NAME,
                                 StreamSpec.standard(),
                                 MirrorState.promoted(
-                                        new MirrorSpec.Restored("t"), List.of(ID), List.of(6L), 9),
+                                        new MirrorSpec.Restored("t"), List.of(ID), List.of(6L), 0),
                                 StreamTier.NONE),
                         new GroupInfo(
                                 meta, NAME, ID, GroupSpec.of(NAME.name()).withMirror(true)))) {

@@ -96,7 +96,8 @@ final class ClientShare {
         }
         if (Shares.allows(caller, bytes, bytes, heap.limit())) {
             return Failures.builder(
-                            ErrorCode.OVERLOADED, heap.refusal(caller, "bytes of heap for requests"))
+                            ErrorCode.OVERLOADED,
+                            heap.refusal(caller, "bytes of heap for requests"))
                     .setAdvice("Send fewer large requests at a time, or raise HADRON_HEAP.")
                     .build();
         }

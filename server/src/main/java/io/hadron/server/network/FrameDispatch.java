@@ -40,7 +40,9 @@ final class FrameDispatch implements FrameSink {
     private static final int SMALL_FRAME_BYTES = 1024;
     private static final int RESULT_HEAD_BYTES = 64 << 10;
 
-    /** A HELLO needs no credentials, and its unknown fields would take a hundred times their size. */
+    /**
+     * A HELLO needs no credentials, and its unknown fields would take a hundred times their size.
+     */
     private static final Parser<Hello> HELLO_PARSER =
             DiscardUnknownFieldsParser.wrap(Hello.parser());
 

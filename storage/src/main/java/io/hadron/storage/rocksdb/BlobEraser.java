@@ -106,7 +106,7 @@ final class BlobEraser {
     }
 
     private static List<byte[]> keys(Path file) throws IOException {
-List<byte[]> keys = new ArrayList<>();
+        List<byte[]> keys = new ArrayList<>();
         long end = Files.size(file) - FOOTER_BYTES;
         try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             in.skipNBytes(FILE_HEADER_BYTES);
@@ -137,12 +137,11 @@ List<byte[]> keys = new ArrayList<>();
         space.requireRoom(size);
         List<Relocation.MovedBatch> step = new ArrayList<>();
         long stepFrom = movedBytes;
-        for (byte[] key : keys(file)) { long group = ByteBuffer.wrap(key).getLong(0);
+        for (byte[] key : keys(file)) {
+            long group = ByteBuffer.wrap(key).getLong(0);
             byte[] batch = tables.reclaimer().isStopping() ? null : read(key);
             if (batch != null) {
-                step.add(
-                        new Relocation.MovedBatch(
-                                group, key, null, ByteBuffer.wrap(batch)));
+                step.add(new Relocation.MovedBatch(group, key, null, ByteBuffer.wrap(batch)));
                 movedBytes += batch.length;
             }
             offsets.computeIfAbsent(group, _ -> new LongSummaryStatistics())

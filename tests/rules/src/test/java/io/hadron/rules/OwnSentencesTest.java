@@ -37,6 +37,7 @@ class OwnSentencesTest {
                     "/AnswerWriter.java: is too long",
                     "/Database.java: public key",
                     "/SqlFailure.java: no such",
+                    "/SqlFailure.java: does not support",
                     "/RabbitFailures.java: no queue",
                     "/Icons.java: symbol id",
                     "/FollowedFiles.java: to be deleted",
