@@ -11,15 +11,14 @@ class ObjectRowTest {
     @Test
     void aListHasTheRowsOfItsSingleObjects() {
         try (LocalCall call = LocalCall.start()) {
+            call.client().applyYaml("{kind: Stream, metadata: {name: x}, spec: {replicas: 1}}");
             call.client().applyYaml("{kind: Stream, metadata: {name: y}, spec: {replicas: 1}}");
-            call.client()
-                    .applyYaml(
-                            "{kind: Stream, metadata: {name: z, labels: {team: a}}, spec: {replicas: 1}}");
+            call.client().applyYaml("{kind: Stream, metadata: {name: z, labels: {team: a}}}");
             List<ObjectInfo> objects = ObjectOperations.list(call, "", "");
             assertThat(ObjectRow.all(objects))
                     .isEqualTo(objects.stream().map(ObjectRow::of).toList());
             List<ObjectRow> streams = ObjectRow.all(ObjectOperations.list(call, "Stream", ""));
-            assertThat(streams.getLast().object().spec())
+            assertThat(streams.get(streams.size() - 3).object().spec())
                     .isSameAs(streams.get(streams.size() - 2).object().spec());
         }
     }
