@@ -54,7 +54,7 @@ final class DiskAllowance {
 
     /** Returns how many ended instances the pipeline may keep. */
     int historyKept(PipelineView view) {
-        long own = view.pipeline.instances.historyPayloadBytes;
+        long own = view.pipeline.instances.historyPayloadBytes();
         long allowed = bytes(writer);
         HeapAccount.Payloads all =
                 allowed == NO_QUOTA ? null : writer.partition.heap().namespacePayloads();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hadron.client.Event;
 import io.hadron.client.StageOutcome;
 import io.hadron.client.Transaction;
+import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.InstanceFilter;
 import io.hadron.client.admin.InstanceInfo;
 import io.hadron.client.admin.PipelineAdmin;
@@ -198,9 +199,13 @@ class WorkflowEventsTest {
     }
 
     private void applyInput(int partitions) {
-        hadron.applyYaml(
+        String input =
                 "{kind: Stream, metadata: {name: in}, spec: {partitions: %d, maxRecordSize: 8MiB}}"
-                        .formatted(partitions));
+                        .formatted(partitions);
+        hadron.admin()
+                .apply(
+                        ChangeSet.of("in.yaml", input)
+                                .withAllowDataLoss(List.of("Stream/default/in")));
     }
 
     private void apply(String rules, String stages) {

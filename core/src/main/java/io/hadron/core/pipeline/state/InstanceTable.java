@@ -68,7 +68,7 @@ public final class InstanceTable {
     long historyBytes;
 
     /** The full size of the history's payloads. */
-    public long historyPayloadBytes;
+    private long historyPayloadBytes;
 
     /** Estimates of the heap for all instances, and for the ended ones. */
     long heapBytes;
@@ -413,6 +413,10 @@ public final class InstanceTable {
             case BEHIND_KEY -> behindKey++;
             case PARKED -> {}
         }
+    }
+
+    public long historyPayloadBytes() {
+        return historyPayloadBytes;
     }
 
     void countHistory(PayloadRef blob, int sign) {

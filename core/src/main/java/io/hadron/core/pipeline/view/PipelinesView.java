@@ -241,7 +241,7 @@ public final class PipelinesView {
     public long historyPayloadBytes() {
         long bytes = 0;
         for (PartitionPipeline pipeline : state.pipelines().values()) {
-            bytes += pipeline.instances.historyPayloadBytes;
+            bytes += pipeline.instances.historyPayloadBytes();
         }
         return bytes;
     }

@@ -1,6 +1,7 @@
 package io.hadron.system.survive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.hadron.client.Event;
@@ -56,7 +57,10 @@ class FileHandlesTest {
                 List<Socket> admins = connect(node.adminPort());
                 List<Socket> controllers = connect(controllerPort);
                 String value = "x".repeat(100_000);
-                Streams.publish(client, "live", 300, i -> Event.record("k", value));
+                assertThatCode(() ->
+                                Streams.publish(client, "live", 300, i -> Event.record("k", value)))
+                        .as(node::log)
+                        .doesNotThrowAnyException();
                 close(admins);
                 close(controllers);
                 await("an answer of the admin port")
