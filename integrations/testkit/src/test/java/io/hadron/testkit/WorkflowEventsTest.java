@@ -206,6 +206,7 @@ class WorkflowEventsTest {
                 .apply(
                         ChangeSet.of("in.yaml", input)
                                 .withAllowDataLoss(List.of("Stream/default/in")));
+        hadron.settle();
     }
 
     private void apply(String rules, String stages) {
