@@ -121,7 +121,7 @@ public final class TierSweeper {
             }
         }
 
-        /** Whether nothing is to do before {@link #wakeMs()}. */
+        /** Tells whether the sweep has no work before {@link #wakeMs()}. */
         public boolean isIdle() {
             synchronized (TierSweeper.this) {
                 return !due && !running;

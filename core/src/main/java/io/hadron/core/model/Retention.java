@@ -91,7 +91,7 @@ public record Retention(
                 time, size, compact, compactAfter, tombstoneTime, compactWithin, local, deletes);
     }
 
-    /** Whether a limit or key compaction applies. */
+    /** Tells whether a limit or key compaction deletes records. */
     public boolean removesRecords() {
         return time != null || size != null || compact;
     }

@@ -58,7 +58,7 @@ final class MirrorDocuments {
     /** The reasons why objects of the source get no follower. */
     private final Map<ObjectRef, String> obstacles = new LinkedHashMap<>();
 
-    /** Whether the link asks. It must neither replace a local object nor undo a choice. */
+    /** True if the link is the caller. It must neither replace a local object nor undo a choice. */
     private boolean onlyAdds;
 
     MirrorDocuments(

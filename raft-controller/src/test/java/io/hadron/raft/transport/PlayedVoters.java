@@ -90,7 +90,7 @@ public final class PlayedVoters implements AutoCloseable {
         return answers.requestVote(request.build()).getServerReply().getSuccess();
     }
 
-    /** Whether a thread of this process is in a certain state. */
+    /** Tells whether any thread of this process matches the predicate. */
     public static boolean anyThread(Predicate<ThreadInfo> state) {
         return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 0))
                 .anyMatch(state);

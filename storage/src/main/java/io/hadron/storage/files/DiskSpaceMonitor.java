@@ -55,7 +55,7 @@ public final class DiskSpaceMonitor {
         return freeBytes;
     }
 
-    /** Whether the node would still take new data with this much less free space. */
+    /** Tells whether the node would still take new data after writing this many bytes. */
     public boolean hasRoom(long bytes) {
         return freeBytes - bytes >= space.fullBelow();
     }

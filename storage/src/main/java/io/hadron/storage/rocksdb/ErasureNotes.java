@@ -78,7 +78,7 @@ final class ErasureNotes {
         return notes.states.stream().anyMatch(group -> userData(group) == UserData.LOG_AND_STATE);
     }
 
-    /** Whether the file has batches of a log that was compacted. */
+    /** Tells whether the file has batches of a log that was compacted. */
     boolean mayHaveReplaced(FileNotes notes) {
         for (long group : notes.firstBatches.keySet()) {
             StoredLog log = logs.get(group);
