@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Pattern;
@@ -114,15 +115,25 @@ record ConnectAttempt(String url, Map<String, String> options) {
 
     /** The default of PostgreSQL's driver accepts any certificate, and then plain text. */
     private ConnectAttempt verifying(String host, Properties written, String authorities) {
-        boolean relaxed =
-                written.getProperty("ssl", "").equalsIgnoreCase("false") || isLoopback(host);
+        boolean local = isLoopback(host);
+        boolean relaxed = local || written.getProperty("ssl", "").equalsIgnoreCase("false");
+        boolean namesAuthority =
+                !authorities.isEmpty() || !written.getProperty("sslrootcert", "").isEmpty();
+        String chosen = written.getProperty("sslmode", "").toLowerCase(Locale.ROOT);
         String mode =
-                written.getProperty(
-                        "sslmode", relaxed && authorities.isEmpty() ? "" : "verify-full");
+                switch (chosen) {
+                    case "" -> relaxed && !namesAuthority ? "" : "verify-full";
+                    // Anybody on the network could force a fallback to plain text.
+                    case "allow", "prefer" ->
+                            namesAuthority ? "verify-full" : local ? chosen : "require";
+                    // The driver would ignore the authority.
+                    case "require" -> namesAuthority ? "verify-ca" : chosen;
+                    default -> chosen;
+                };
         if (mode.isEmpty()) {
             return this;
         }
-        ConnectAttempt attempt = with("sslmode", mode);
+        ConnectAttempt attempt = overriding("sslmode", mode);
         if (!authorities.isEmpty()) {
             return attempt.with("sslfactory", PostgresTrust.class.getName())
                     .with("sslfactoryarg", authorities);
@@ -132,7 +143,7 @@ record ConnectAttempt(String url, Map<String, String> options) {
                                 .anyMatch(name -> written.getProperty(name) != null)
                         || Files.exists(
                                 Path.of(System.getProperty("user.home", ""), ".postgresql"));
-        return hasFiles || !mode.equalsIgnoreCase("verify-full")
+        return hasFiles || !mode.equals("verify-full")
                 ? attempt
                 : attempt.with("sslfactory", PostgresTrust.class.getName());
     }

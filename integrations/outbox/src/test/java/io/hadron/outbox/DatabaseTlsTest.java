@@ -76,14 +76,21 @@ class DatabaseTlsTest {
             delimiter = '|',
             textBlock =
                     """
-                    db.test/shop                 | VERIFY_FULL
-                    localhost/shop?host=db.test  | VERIFY_FULL
-                    db.test/shop?sslmode=require | REQUIRE
-                    db.test/shop?sslmode=disable | DISABLE
-                    db.test/shop?ssl=false       | PREFER
-                    localhost/shop               | PREFER
-                    localhost/shop?ssl=true      | VERIFY_FULL
-                    db.test,[::1]:5433/shop      | VERIFY_FULL PREFER
+                    db.test/shop                               | VERIFY_FULL
+                    db.test/shop?sslmode=                      | VERIFY_FULL
+                    localhost/shop?host=db.test                | VERIFY_FULL
+                    db.test/shop?sslmode=require               | REQUIRE
+                    db.test/shop?sslmode=Prefer                | REQUIRE
+                    db.test/shop?sslmode=allow                 | REQUIRE
+                    db.test/shop?sslmode=prefer&sslrootcert=a  | VERIFY_FULL
+                    db.test/shop?sslmode=require&sslrootcert=a | VERIFY_CA
+                    db.test/shop?sslmode=disable               | DISABLE
+                    db.test/shop?ssl=false                     | PREFER
+                    localhost/shop                             | PREFER
+                    localhost/shop?sslmode=prefer              | PREFER
+                    localhost/shop?sslrootcert=a               | VERIFY_FULL
+                    localhost/shop?ssl=true                    | VERIFY_FULL
+                    db.test,[::1]:5433/shop                    | VERIFY_FULL PREFER
                     """)
     void theModesOfPostgres(String address, String expected) throws SQLException {
         List<String> modes = new ArrayList<>();
