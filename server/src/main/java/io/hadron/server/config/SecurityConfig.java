@@ -19,7 +19,14 @@ public record SecurityConfig(
                         doc =
                                 "In required, a node that cannot confirm its tokens and roles with the cluster controller"
                                         + " for this long stops serving clients. 0s turns the limit off.")
-                Duration maxStale) {
+                Duration maxStale,
+        @Setting(
+                        value = "false",
+                        doc =
+                                "In required, lets a port for clients that is not on loopback go without a"
+                                        + " certificate. Tokens and records are then readable on the network,"
+                                        + " unless a service mesh or a tunnel encrypts them.")
+                boolean allowPlain) {
 
     public SecurityConfig {
         if (!maxStale.isZero()) {

@@ -160,6 +160,22 @@ public record ServerConfig(
         return List.copyOf(hosts.keySet());
     }
 
+    /** Returns the bound hosts of the ports for clients that have no certificate, by setting. */
+    Map<String, String> portsWithoutTls() {
+        Map<String, String> hosts = new LinkedHashMap<>();
+        if (listen.tls().isSet()) {
+            return hosts;
+        }
+        hosts.put("listen.port", listen.host());
+        listeners.stream()
+                .filter(one -> !one.tls().isSet())
+                .forEach(one -> hosts.put(one.setting("port"), one.boundAddress(listen).host()));
+        if (admin.enabled() && !admin.tls().isSet()) {
+            hosts.put("admin.port", admin.host());
+        }
+        return hosts;
+    }
+
     /** The configuration with defaults only. */
     public static ServerConfig defaults() {
         return ConfigLoader.parse("defaults", "");

@@ -25,6 +25,7 @@ class PinnedSettingsTest {
                     "cluster.dormantAfter=5m",
                     "security.mode=open",
                     "security.maxStale=15m",
+                    "security.allowPlain=false",
                     "listen.host=127.0.0.1",
                     "listen.port=7400",
                     "listen.advertisedHost=",

@@ -43,10 +43,30 @@ class SecurityChoicesTest {
             delimiter = '|',
             textBlock =
                     """
+                    listen: {host: 0.0.0.0}                | listen.port
+                    admin: {host: '::'}                    | admin.port
+                    listeners: [{name: a, host: 10.0.0.1}] | listeners.a.port
+                    """)
+    void offLoopbackTokensTravelUnencryptedOnlyByChoice(String settings, String port) {
+        assertThatThrownBy(() -> parse(settings + ", security: {mode: required}"))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("listen.tls", "security.allowPlain", port);
+        assertThatCode(() -> parse(settings + ", security: {mode: required, allowPlain: true}"))
+                .doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
                     security: {maxStale: 1m}                     | security.maxStale has no effect
                     listen: {tls: {FILES, authorities: a}}       | listen.tls.authorities has no effect
                     DEMAND, cluster: {secret: long enough}       | Set security.mode to required
                     DEMAND, admin: {tls: {FILES}}                | admin.tls.clients must be written
+                    DEMAND, admin: {tls: {clients: none}}        | admin.tls.clients has no effect
+                    DEMAND, security: {allowPlain: true}         | security.allowPlain has no effect
+                    admin: {clientIssuer: staff}                 | admin.clientIssuer has no effect
                     DEMAND, listeners: [{name: a, tls: {FILES}}] | listeners.a.tls.clients must be written
                     """)
     void aSettingThatWouldNotHoldIsRefused(String settings, String message) {
@@ -62,6 +82,7 @@ class SecurityChoicesTest {
                     """
                     listen: {host: 127.0.1.1}, admin: {enabled: false, host: 0.0.0.0}
                     DEMAND, cluster: {secret: long enough}, security: {mode: mixed}
+                    listeners: [{name: a, host: 10.0.0.1, tls: {FILES}}], security: {mode: required}
                     DEMAND, listeners: [{name: a}, {name: b, tls: {FILES, clients: none}}]
                     """)
     void aCompleteChoiceIsAccepted(String settings) {

@@ -19,7 +19,7 @@ class SecurityWarningTest {
             value = {
                 "{listen: {host: 0.0.0.0}, security: {mode: open}} | open: other machines can use listen.port",
                 "{controller: {host: 0.0.0.0}, security: {mode: mixed}} | controller.port",
-                "{listen: {host: 0.0.0.0}, security: {mode: required}} | listen.tls is not set",
+                "{listen: {host: 0.0.0.0}, security: {mode: required, allowPlain: true}} | listen.tls is not set",
                 "cluster: {secret: the first, otherSecret: the second} | cluster.otherSecret"
             })
     void aWeakSettingIsNamed(String settings, String words) {
