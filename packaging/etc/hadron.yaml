@@ -7,6 +7,7 @@ node:
 
 # Without this line, every program on this machine may do everything, and the node starts only on loopback. With it, the
 # first start writes a token to /var/lib/hadron/admin-token. To secure a running cluster, see docs/guide/security.md.
+# Off loopback, required also needs listen.tls.
 #security: {mode: required}
 
 # Clients.
