@@ -37,7 +37,8 @@ public final class RetentionHold {
     /**
      * A holder that is in the way of a limit.
      *
-     * @param held the records beyond the stream's time, from the holder's oldest unfinished one on
+     * @param held the records beyond the stream's time, from the holder's oldest unfinished one on;
+     *     or its restored records, if they keep the partition above its size
      * @param lost all that it has lost; 0 unless the stream's size has overtaken it lately
      */
     public record Report(ObjectId holder, long held, long lost) {}
@@ -58,16 +59,17 @@ public final class RetentionHold {
         PartitionListener consumers = partition.watchers().listener();
         Map<ObjectId, Position> positions = letters.positions();
         Retention retention = partition.spec().retention();
-        boolean onlyRestored = retention.deletesUnfinished() && restored() != null;
+        ObjectId stream = partition.place().stream();
+        List<SchemaObject> usual = RecordHolders.of(partition.metadata(), stream, retention);
         for (SchemaObject holder :
-                RecordHolders.of(
-                        partition.metadata(),
-                        partition.place().stream(),
-                        onlyRestored ? retention.withDeletesUnfinished(false) : retention)) {
+                restored() == null
+                        ? usual
+                        : RecordHolders.ofRestored(partition.metadata(), stream, retention)) {
             Position position =
                     consumers == null ? Position.UNKNOWN : consumers.positionOf(holder.id());
-            positions.put(
-                    holder.id(), onlyRestored && !needsRestored(position) ? FINISHED : position);
+            boolean released =
+                    restored() != null && !needsRestored(position) && !usual.contains(holder);
+            positions.put(holder.id(), released ? FINISHED : position);
         }
         return positions;
     }
@@ -83,15 +85,20 @@ public final class RetentionHold {
     }
 
     private boolean needsRestored(Position position) {
+        return restored() != null
+                && (position.equals(Position.UNKNOWN) || unfinishedRestored(position) > 0);
+    }
+
+    private long unfinishedRestored(Position position) {
         MirrorState copy = restored();
-        return copy != null
-                && (position.equals(Position.UNKNOWN)
-                        || recordsBelow(copy.restoredEnd(partition.place().index()), position) > 0);
+        return copy == null
+                ? 0
+                : recordsBelow(copy.restoredEnd(partition.place().index()), position);
     }
 
     /**
      * Returns the limits that are in force. Not every consumer is a holder, so restored records age
-     * from their restore on. While they are needed, they do not use up the size of newer ones.
+     * from their restore on. No size applies while a holder needs them.
      */
     Retention limits(Retention written) {
         if (partition.spec().mirror() instanceof MirrorSpec.Restored) {
@@ -104,10 +111,10 @@ public final class RetentionHold {
         Collection<Position> holders = positions().values();
         boolean awaited = holders.isEmpty() && isYounger(copy, LEAST_RESTORED_TIME);
         Duration time = written.time();
-        DataSize size = written.size();
+        DataSize size = holders.stream().anyMatch(this::needsRestored) ? null : written.size();
         return new Retention(
                 time == null || awaited || isYounger(copy, time) ? null : time,
-                size != null && (awaited || holders.stream().anyMatch(this::needsRestored))
+                size != null && awaited
                         ? new DataSize(2 * Math.min(size.bytes(), Long.MAX_VALUE / 2))
                         : size);
     }
@@ -198,6 +205,9 @@ public final class RetentionHold {
                     long aged = letters.isInDoubt(holder) ? 0 : recordsBelow(expiredEnd, position);
                     // The cleaner knows only its first tombstone.
                     long held = Math.max(aged, Math.min(1, recordsBelow(tombstoneEnd, position)));
+                    if (restored() != null && exceedsSize(1)) {
+                        held = Math.max(held, unfinishedRestored(position));
+                    }
                     long lost = isOvertaken(holder, position) ? position.lost() : 0;
                     if (held > 0 || lost > 0) {
                         found.add(new Report(holder, held, lost));
@@ -225,10 +235,14 @@ public final class RetentionHold {
 
     /** Size deletes whole batches and packs, so a full partition may be well below it. */
     private boolean isFull() {
+        return exceedsSize(2);
+    }
+
+    private boolean exceedsSize(int divisor) {
         DataSize size = partition.spec().retention().size();
         PartitionTier tier = partition.tier();
         long bytes = partition.shard().store().bounds(partition.log().group()).sizeBytes();
-        return size != null && bytes + (tier == null ? 0 : tier.row().bytes()) > size.bytes() / 2;
+        return size != null && bytes + (tier == null ? 0 : tier.row().bytes()) > size.bytes() / divisor;
     }
 
     /** Returns the holders that were in the way at the last check of retention. Thread-safe. */

@@ -206,17 +206,23 @@ class RetentionHoldTest extends OnePartition {
     }
 
     @Test
-    void unfinishedRestoredRecordsDoubleTheSize() throws Exception {
-        try (PartitionBench bench = open(restored("size: 1MiB", 3))) {
-            long first = stored(bench, bench.produce(1, 400_000, AckLevel.MAJORITY, 0));
-            for (int i = 1; i < 4; i++) {
+    void sizeSparesUnfinishedRestoredRecordsAndTheirHolderIsReported() throws Exception {
+        MetadataView schema = restored("size: 1MiB", 5);
+        try (PartitionBench bench = open(schema)) {
+            long member = bench.subscribe(billing(schema), CHANNEL, 10);
+            long first = stored(bench, bench.produce(5, 10, AckLevel.MAJORITY, 0));
+            bench.until(() -> bench.session.delivered() == 5);
+            for (int i = 5; i < 13; i++) {
                 long _ = stored(bench, bench.produce(1, 400_000, AckLevel.MAJORITY, i));
             }
             assertThat(firstAfterChecks(bench)).isLessThanOrEqualTo(first);
+            checkUntil(
+                    bench,
+                    () -> bench.partition.trims().hold().reports().stream()
+                            .anyMatch(report -> report.held() > 0 && report.lost() == 0));
 
-            for (int i = 4; i < 8; i++) {
-                long _ = stored(bench, bench.produce(1, 400_000, AckLevel.MAJORITY, i));
-            }
+            settleFirst(bench, member);
+
             checkUntil(bench, () -> bench.partition.firstOffset() > first);
         }
     }

@@ -12,6 +12,7 @@ import io.hadron.core.model.SchemaObject.GroupInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import io.hadron.core.model.ShareGroupNames;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,13 +35,24 @@ public final class RecordHolders {
      * @param retention that is enforced; a partition learns of a change later than the view does
      */
     public static List<SchemaObject> of(MetadataView view, ObjectId stream, Retention retention) {
+        return of(view, stream, retention, RecordHolders::mayHold);
+    }
+
+    /** Returns the holders of restored records: every group and pipeline, whatever the rules. */
+    public static List<SchemaObject> ofRestored(
+            MetadataView view, ObjectId stream, Retention retention) {
+        return of(view, stream, retention.withDeletesUnfinished(false), _ -> true);
+    }
+
+    private static List<SchemaObject> of(
+            MetadataView view, ObjectId stream, Retention retention, Predicate<GroupInfo> holds) {
         if (!needsHolders(view, retention)
                 || view.controlGroup(ControlGroupKind.SCC, stream, 0) == null) {
             return List.of();
         }
         return Stream.<SchemaObject>concat(
                         view.groupsOf(stream).stream()
-                                .filter(group -> mayHold(group) && !isRedriveMark(view, group)),
+                                .filter(group -> holds.test(group) && !isRedriveMark(view, group)),
                         view.pipelinesOf(stream).stream())
                 .toList();
     }
