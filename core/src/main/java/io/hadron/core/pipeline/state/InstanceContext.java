@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * stored format.
  */
 final class InstanceContext {
-    /** The {@link #begunMs} of an instance that a timer has not cancelled because of a hold. */
-    static final long OVERDUE = Long.MAX_VALUE / 2;
+    /** The stored form of {@link #isOverdue}. Such an instance needs no {@link #begunMs}. */
+    private static final long OVERDUE = Long.MAX_VALUE / 2;
 
     private static final int HEAP_BYTES = 120;
     private static final int LOOP_BYTES = 90;
@@ -47,6 +47,20 @@ final class InstanceContext {
 
     /** The renewals of the calls of finished rounds. Only an instance with a caller keeps them. */
     KeyRenewals pastRenewals = KeyRenewals.NONE;
+
+    /** Tells whether a hold has kept a timer from cancelling the instance. */
+    boolean isOverdue() {
+        return begunMs == OVERDUE;
+    }
+
+    void markOverdue() {
+        begunMs = OVERDUE;
+    }
+
+    /** Lets the {@code timeout} count from a wall time. The instance is no longer overdue. */
+    void beginTimeout(long wallMs) {
+        begunMs = Math.clamp(wallMs, 1, OVERDUE - 1);
+    }
 
     int heapBytes() {
         return HEAP_BYTES

@@ -258,7 +258,7 @@ public final class PipelineInstance {
     /** An overdue instance has no deadline, and each of its waits parks it. A retry ends that. */
     boolean isOverdue() {
         InstanceContext context = context();
-        return context != null && context.begunMs == InstanceContext.OVERDUE;
+        return context != null && context.isOverdue();
     }
 
     /** Returns the tasks that wait for their children. The instance must be unpacked. */

@@ -64,8 +64,7 @@ public final class WaitApplier {
     /** Lets the {@code timeout} of the instance's revision count from a time, if it has one. */
     void beginTimeout(PipelineInstance instance, long atMs) {
         if (instance.graph.spec().end().timeout() != null) {
-            instance.requireFlow().openContext().begunMs =
-                    Math.clamp(atMs + wallAheadMs, 1, InstanceContext.OVERDUE - 1);
+            instance.requireFlow().openContext().beginTimeout(atMs + wallAheadMs);
         } else if (instance.isOverdue()) {
             instance.requireFlow().openContext().begunMs = 0;
         }
@@ -305,7 +304,7 @@ public final class WaitApplier {
             if (mailbox != null && mailbox.cancelAtMs <= instance.requireFlow().wakeMs) {
                 mailbox.cancelAtMs = WorkflowState.NEVER;
             }
-            instance.requireFlow().openContext().begunMs = InstanceContext.OVERDUE;
+            instance.requireFlow().openContext().markOverdue();
             pipeline.instances.note(
                     instance,
                     TimelineNote.of(
