@@ -62,6 +62,8 @@
  *       last eighth is the reserve; {@code LIMIT_EXCEEDED}.
  *   <li><b>stages, types and labels</b>: 1/16 of the smallest heap. With several namespaces, the
  *       last eighth is the reserve; {@code LIMIT_EXCEEDED}.
+ *   <li><b>names of branches</b>: 1/32 of the smallest heap. By the namespace of a branch's first
+ *       object, with a reserve; {@code LIMIT_EXCEEDED}.
  *   <li><b>room for sessions</b>: 100,000 tokens and sessions in the cluster, in 1/4 of the
  *       smallest heap, at most 72 MiB. By issuer, user or token; the last eighth is the reserve;
  *       {@code LIMIT_EXCEEDED}.

@@ -65,7 +65,8 @@ public final class EntryCodec {
             case StateEntry.TierTokenEntry(var token) -> out.setTierToken(TierCodec.encode(token));
             case StateEntry.KafkaGroupEntry(var config) ->
                     out.setKafkaGroup(ValueCodec.encode(config));
-            case StateEntry.BranchEntry(var branch) -> out.setBranch(ValueCodec.encode(branch));
+            case StateEntry.BranchEntry(var branch, String namespace) ->
+                    out.setBranch(ValueCodec.encode(branch).toBuilder().setNamespace(namespace));
             case StateEntry.AuditEntry(AuditRecord done) -> out.setAudit(encode(done));
             case AccessEntry access -> out.setAccess(AccessEntryCodec.encode(access));
         }
@@ -98,7 +99,9 @@ public final class EntryCodec {
                     new StateEntry.TierTokenEntry(TierCodec.decode(entry.getTierToken()));
             case KAFKA_GROUP ->
                     new StateEntry.KafkaGroupEntry(ValueCodec.decode(entry.getKafkaGroup()));
-            case BRANCH -> new StateEntry.BranchEntry(ValueCodec.decode(entry.getBranch()));
+            case BRANCH ->
+                    new StateEntry.BranchEntry(
+                            ValueCodec.decode(entry.getBranch()), entry.getBranch().getNamespace());
             case AUDIT -> new StateEntry.AuditEntry(decode(entry.getAudit()));
             case ACCESS -> AccessEntryCodec.decode(entry.getAccess());
             case ENTRY_NOT_SET -> throw new UnreadableEntryException("an entry of a newer version");

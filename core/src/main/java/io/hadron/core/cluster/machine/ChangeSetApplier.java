@@ -13,7 +13,9 @@ import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.Kind;
 import io.hadron.core.model.Managed;
+import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -106,13 +108,27 @@ final class ChangeSetApplier {
         }
         Managed managed = command.changes().options().managed();
         if (managed != null && state.branchRevision(managed.branch()) < managed.revision()) {
-            editor.put(new StateEntry.BranchEntry(managed));
+            editor.put(new StateEntry.BranchEntry(managed, holder(managed, applied)));
         }
         String requestId = command.changes().requestId();
         if (!requestId.isEmpty() || (changed && state.featureLevel() >= FeatureLevel.ACCESS)) {
             new RequestMemory(state, editor)
                     .remember(requestId, command.fingerprint(), applied, command.timeMs());
         }
+    }
+
+    /** A branch counts for the namespace of its first object, which the sender had to own. */
+    private String holder(Managed managed, List<AppliedChange> applied) {
+        StateEntry.BranchEntry known = state.branch(managed.branch());
+        if (known != null) {
+            return known.namespace();
+        }
+        if (applied.isEmpty() || state.featureLevel() < FeatureLevel.SAFE_DEFAULTS) {
+            return "";
+        }
+        ObjectRef first = applied.getFirst().ref();
+        boolean ofAdministrator = first.kind().isClusterWide() || first.kind() == Kind.NAMESPACE;
+        return ofAdministrator ? NamespaceName.SYSTEM.value() : first.namespace();
     }
 
     private static MetadataOutcome rejected(ProblemCode code, String message, String advice) {

@@ -7,9 +7,11 @@ import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.placement.ReplicaCost;
 import io.hadron.core.cluster.planner.ChangeHeap;
 import io.hadron.core.cluster.state.MetadataState;
+import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.DocumentHeap;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Labels;
+import io.hadron.core.model.Managed;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeId;
@@ -41,7 +43,10 @@ public final class HeapNeed {
      */
     private static final int DOCUMENT_SHARE = 16;
 
-    /** A branch is never forgotten. It takes up to 512 bytes, and all may take 1/32 of a heap. */
+    /**
+     * A branch is never forgotten. It takes up to 512 bytes, and all may take 1/32 of a heap, with
+     * a {@link Reserve} on top.
+     */
     private static final int HEAP_PER_BRANCH = 32 * 512;
 
     /** All requests that a node runs at once add at most an eighth in steps of this fraction. */
@@ -103,14 +108,17 @@ public final class HeapNeed {
         List<Problem> problems = new ArrayList<>();
         ReplicaCost present = ReplicaCost.planned(state);
         ReplicaCost planned = ReplicaCost.planned(next);
+        long ownBranches = branchesOfHolder(state, next, command);
         boolean large = false;
         for (NodeInfo node : next.nodes()) {
             long heap = node.profile().heapBytes();
             long before = present.of(node.id());
             long after = planned.of(node.id());
             if (heap > 0
-                    && next.branchCount() > Math.max(state.branchCount(), heap / HEAP_PER_BRANCH)) {
-                problems.add(beyondBranches(node, next.branchCount()));
+                    && ownBranches > 0
+                    && !Reserve.allows(
+                            ownBranches, next.branches().size(), heap / HEAP_PER_BRANCH)) {
+                problems.add(beyondBranches(node, next.branches().size()));
             }
             large |= heap > 0 && Math.max(after - before, addedBytes) > heap / SMALL_SHARE;
             if (heap > 0 && after > heap && after > before) {
@@ -140,11 +148,29 @@ public final class HeapNeed {
         return new Trial(problems, large);
     }
 
+    /** Counts the branches of the namespace that gains one; 0 if the command adds no branch. */
+    private static long branchesOfHolder(
+            MetadataState state, MetadataState next, MetadataCommand command) {
+        Managed managed =
+                command instanceof MetadataCommand.ApplyChangeSet apply
+                        ? apply.changes().options().managed()
+                        : null;
+        if (managed == null || state.branch(managed.branch()) != null) {
+            return 0;
+        }
+        StateEntry.BranchEntry added = next.branch(managed.branch());
+        if (added == null) {
+            return 0;
+        }
+        String holder = added.namespace();
+        return next.branches().stream().filter(one -> one.namespace().equals(holder)).count();
+    }
+
     private static Problem beyondBranches(NodeInfo node, long count) {
         long heap = node.profile().heapBytes();
         return Problem.of(
                 ProblemCode.LIMIT_EXCEEDED,
-                "node %s has a heap of %s MiB, which holds the names of %s branches"
+                "node %s has a heap of %s MiB, which holds the names of %s branches; a reserve is kept for namespaces with few of them"
                         .formatted(node.id(), heap / MIB, heap / HEAP_PER_BRANCH),
                 "use the name of an earlier branch, or start the node with "
                         + setting(count * HEAP_PER_BRANCH)

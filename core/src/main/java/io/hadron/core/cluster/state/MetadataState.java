@@ -134,7 +134,7 @@ public final class MetadataState implements MetadataView {
         controlGroups().forEach(group -> all.add(new StateEntry.ControlGroupEntry(group)));
         tables.tombstones.values().forEach(dead -> all.add(new StateEntry.TombstoneEntry(dead)));
         tables.requests.values().forEach(done -> all.add(new StateEntry.RequestEntry(done)));
-        tables.branches.values().forEach(branch -> all.add(new StateEntry.BranchEntry(branch)));
+        all.addAll(branches());
         tables.audit.values().forEach(done -> all.add(new StateEntry.AuditEntry(done)));
         tables.access.addEntriesTo(all);
         if (tables.tierIdentity != null) {
@@ -435,13 +435,17 @@ public final class MetadataState implements MetadataView {
 
     @Override
     public long branchRevision(String branch) {
-        Managed deployed = tables.branches.get(branch);
-        return deployed == null ? 0 : deployed.revision();
+        StateEntry.BranchEntry deployed = branch(branch);
+        return deployed == null ? 0 : deployed.branch().revision();
     }
 
-    /** The number of branches that have ever deployed a revision. */
-    public int branchCount() {
-        return tables.branches.size();
+    public StateEntry.@Nullable BranchEntry branch(String name) {
+        return tables.branches.get(name);
+    }
+
+    /** All branches that have ever deployed a revision. */
+    public Collection<StateEntry.BranchEntry> branches() {
+        return tables.branches.values();
     }
 
     @Override

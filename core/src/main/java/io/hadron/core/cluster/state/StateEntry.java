@@ -105,8 +105,13 @@ public sealed interface StateEntry
         }
     }
 
-    /** The highest revision that a branch has deployed. */
-    record BranchEntry(Managed branch) implements StateEntry {
+    /**
+     * The highest revision that a branch has deployed.
+     *
+     * @param namespace the namespace to whose share the name counts; empty if the first deployment
+     *     had no objects, or came before feature level 20
+     */
+    record BranchEntry(Managed branch, String namespace) implements StateEntry {
         @Override
         public StateKey key() {
             return new StateKey(StateKey.Table.BRANCHES, branch.branch());

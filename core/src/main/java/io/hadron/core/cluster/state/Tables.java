@@ -53,7 +53,7 @@ final class Tables {
     SortedTree<QualifiedName, ScheduleInfo> schedules = SortedTree.empty();
     SortedTree<ObjectId, Tombstone> tombstones = SortedTree.empty();
     SortedTree<Long, CompletedRequest> requests = SortedTree.empty();
-    SortedTree<String, Managed> branches = SortedTree.empty();
+    SortedTree<String, StateEntry.BranchEntry> branches = SortedTree.empty();
     SortedTree<String, KafkaGroupConfig> kafkaGroups = SortedTree.empty();
     SortedTree<Long, AuditRecord> audit = SortedTree.empty();
 
@@ -125,8 +125,8 @@ final class Tables {
                     requestIds = requestIds.upsert(done.requestId(), done);
                 }
             }
-            case StateEntry.BranchEntry(Managed branch) ->
-                    branches = branches.upsert(branch.branch(), branch);
+            case StateEntry.BranchEntry deployed ->
+                    branches = branches.upsert(deployed.branch().branch(), deployed);
             case StateEntry.KafkaGroupEntry(KafkaGroupConfig config) ->
                     kafkaGroups = kafkaGroups.upsert(config.group(), config);
             case StateEntry.AuditEntry(AuditRecord done) ->
@@ -155,7 +155,7 @@ final class Tables {
                 requests = requests.remove(done.version());
                 requestIds = requestIds.remove(done.requestId());
             }
-            case StateEntry.BranchEntry(Managed branch) ->
+            case StateEntry.BranchEntry(Managed branch, String _) ->
                     branches = branches.remove(branch.branch());
             case StateEntry.KafkaGroupEntry(KafkaGroupConfig config) ->
                     kafkaGroups = kafkaGroups.remove(config.group());

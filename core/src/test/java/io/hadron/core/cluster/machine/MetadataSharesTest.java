@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hadron.core.cluster.MetadataCommand;
 import io.hadron.core.cluster.MetadataOutcome;
+import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.document.Origin;
 import io.hadron.core.model.Cron;
@@ -12,6 +13,7 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.KafkaGroupConfig;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Labels;
+import io.hadron.core.model.Managed;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NamespaceSpec;
 import io.hadron.core.model.NodeProfile;
@@ -24,6 +26,7 @@ import io.hadron.core.model.SessionOwner;
 import io.hadron.core.model.WorkSpec;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -155,6 +158,26 @@ class MetadataSharesTest {
         assertThat(takes(labelled("shop", 1))).isFalse();
         assertThat(takes(Wishes.apply("", Wishes.stream("lab/l0", 1)))).as("fewer labels").isTrue();
         assertThat(takes(Wishes.apply("", Wishes.stream("lab/plain", 1)))).isTrue();
+    }
+
+    @Test
+    @DisplayName("names of branches")
+    void aTeamThatAbandonsBranchesLeavesNamesForOthers() {
+        start(FeatureLevel.SAFE_DEFAULTS, 64 << 20);
+        addOthers();
+        // A branch without objects counts for no namespace, and must not take the reserve either.
+        fill(_ -> deployment("b" + names++, 1));
+        fill(_ -> deployment("b" + names++, 1, Wishes.stream("lab/s", 1)));
+
+        assertThat(takes(deployment("lab-new", 1, Wishes.stream("lab/s", 1)))).isFalse();
+        assertThat(takes(deployment("shop-main", 1, Wishes.stream("shop/s", 1)))).isTrue();
+        assertThat(takes(deployment("b0", 2, Wishes.stream("lab/s", 1)))).as("known").isTrue();
+    }
+
+    private static MetadataCommand deployment(
+            String branch, long revision, DesiredObject... objects) {
+        var options = new ChangeSet.Options(new Managed(branch, revision), true, new TreeSet<>(), 0);
+        return Wishes.apply("", options, objects);
     }
 
     private MetadataCommand labelled(String namespace, int count) {
