@@ -34,7 +34,7 @@ class ChartTest {
 
     /** The settings that the chart sets itself, or that must come from a Secret. */
     private static final String RESERVED =
-            "listeners|(node|listen|admin\\.tls)\\..*|.*\\.(host|port|enabled|advertised.*|.*[sS]ecret|password|join|bootstrap|mode)";
+            "listeners|(node|listen|admin\\.tls)\\..*|.*\\.(host|port|enabled|advertised.*|.*[sS]ecret|password|join|bootstrap|mode|allowPlain)";
 
     private Shell shell;
 
