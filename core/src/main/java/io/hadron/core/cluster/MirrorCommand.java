@@ -104,8 +104,16 @@ public sealed interface MirrorCommand extends MetadataCommand {
     /** Stores a time at which a partition held all records of its source. */
     record Held(ObjectId stream, long epoch, int partition, long atMs) implements Note {}
 
-    /** Stores {@link MirrorState#leftBehind}. It is sent only from feature level 20 on. */
-    record LeftBehind(ObjectId stream, long epoch, String text) implements Note {}
+    /**
+     * Stores {@link MirrorState#leftBehind} and {@link MirrorState#originals}. It is sent only from
+     * feature level 20 on.
+     */
+    record LeftBehind(ObjectId stream, long epoch, String text, List<Long> originals)
+            implements Note {
+        public LeftBehind {
+            originals = List.copyOf(originals);
+        }
+    }
 
     /** Gives a schedule on a mirror the state of its original. A restore sends this note too. */
     record ScheduleCopied(

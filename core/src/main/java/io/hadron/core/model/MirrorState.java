@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *     level 20 or later
  * @param leftBehind says which followers were missing, outdated or without an original at the last
  *     look; empty = none
+ * @param originals digests of the names of the consumers that this source has shown. A follower
+ *     that is not among them may never have had an original
  */
 public record MirrorState(
         long epoch,
@@ -35,7 +37,8 @@ public record MirrorState(
         List<ObjectId> promotedGroups,
         List<Long> promotedEnds,
         long lossAtMs,
-        String leftBehind) {
+        String leftBehind,
+        List<Long> originals) {
     private static final long HAD_OTHER_SOURCE = 1L << 32;
 
     /** The state of a new mirror, and of a stream that never was a mirror. */
@@ -45,15 +48,16 @@ public record MirrorState(
         parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
         promotedGroups = List.copyOf(promotedGroups);
         promotedEnds = List.copyOf(promotedEnds);
+        originals = List.copyOf(originals);
     }
 
     /** The state before a promotion. */
     public MirrorState(
             long epoch, @Nullable Pin pin, String obstacle, SortedMap<Integer, Part> parts) {
-        this(epoch, pin, obstacle, parts, null, List.of(), List.of(), 0, "");
+        this(epoch, pin, obstacle, parts, null, List.of(), List.of(), 0, "", List.of());
     }
 
-    public MirrorState withLeftBehind(String text) {
+    public MirrorState withFollowers(String text, List<Long> shown) {
         return new MirrorState(
                 epoch,
                 pin,
@@ -63,7 +67,8 @@ public record MirrorState(
                 promotedGroups,
                 promotedEnds,
                 lossAtMs,
-                text);
+                text,
+                shown);
     }
 
     /** The identity of the source's stream. */
@@ -122,7 +127,7 @@ public record MirrorState(
             MirrorSpec from, List<ObjectId> groups, List<Long> ends, long lossAtMs) {
         boolean kept = from instanceof MirrorSpec.Linked source ? source.fromKafka() : lossAtMs > 0;
         return new MirrorState(
-                0, null, "", new TreeMap<>(), from, groups, kept ? ends : List.of(), lossAtMs, "");
+                0, null, "", new TreeMap<>(), from, groups, kept ? ends : List.of(), lossAtMs, "", List.of());
     }
 
     /** Tells whether retention spares restored records. */
@@ -149,7 +154,8 @@ public record MirrorState(
                         promotedGroups,
                         List.of(),
                         lossAtMs,
-                        "")
+                        "",
+                        List.of())
                 : this;
     }
 

@@ -7,21 +7,26 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.cluster.MirrorCommand;
 import io.hadron.core.cluster.planner.MirrorRules;
 import io.hadron.core.model.FeatureLevel;
+import io.hadron.core.model.MirrorState;
 import io.hadron.core.model.ObjectId;
+import io.hadron.core.model.SchemaObject;
 import io.hadron.operations.link.MissingFollowers;
 import io.hadron.server.api.link.LinkAccess;
 import io.hadron.server.link.LinkHost;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates followers for the groups, pipelines, schedules and connectors of a link's source, and
- * stores the names of those that get none. The leader of a mirror's first partition does that, one
+ * Creates followers for the groups, pipelines, schedules and connectors of a link's source, deletes
+ * them with their originals, and stores the names of those that get none. The leader of a mirror's first partition does that, one
  * round at a time. Link thread only.
  */
 final class FollowerRounds {
@@ -42,6 +47,12 @@ final class FollowerRounds {
 
     /** The last inputs that left nothing to do. */
     private volatile @Nullable Inputs settled;
+
+    /** The source's highest schema version, by mirror. A node that lags proves no deletion. */
+    private final Map<ObjectId, Long> newest = new ConcurrentHashMap<>();
+
+    /** A deletion needs two rounds, since the token's rights may change during one listing. */
+    private volatile Set<SchemaObject> goneBefore = Set.of();
 
     FollowerRounds(LinkHost host) {
         this.host = host;
@@ -100,6 +111,16 @@ final class FollowerRounds {
                                 .toList(),
                         host.config().cluster().streamDefaults(),
                         System.currentTimeMillis());
+        // The originals are stored first, so that the link adds no follower that it cannot delete.
+        boolean noted = note(mirrors, missing, change == null);
+        List<SchemaObject> gone =
+                mirrors.stream()
+                        .filter(mirror -> newest.merge(mirror.id(), there, Long::max) == there)
+                        .flatMap(mirror -> missing.orphans().deletedAtSource(mirror.stream()))
+                        .distinct()
+                        .toList();
+        List<SchemaObject> confirmed = gone.stream().filter(goneBefore::contains).toList();
+        goneBefore = Set.copyOf(gone);
         if (change != null) {
             LOG.info(
                     "link {} applies {}",
@@ -108,22 +129,47 @@ final class FollowerRounds {
             send(change);
             return true;
         }
-        List<MirrorCommand.Note> notes = new ArrayList<>();
-        for (Mirror mirror : mirrors) {
-            String text =
-                    SourceErrors.cut(
-                            missing.leftBehind(mirror.stream().name(), mirror.spec().stream()));
-            if (!text.equals(mirror.stream().copy().leftBehind())
-                    && notes.size() < MetadataCommand.STEP) {
-                notes.add(new MirrorCommand.LeftBehind(mirror.id(), mirror.epoch(), text));
-            }
+        var deletion = missing.orphans().deletion(confirmed, System.currentTimeMillis());
+        if (deletion != null) {
+            LOG.info(
+                    "link {} deletes {}, as its source did",
+                    first.link(),
+                    deletion.changes().deletes());
+            send(deletion);
+            return true;
         }
-        if (notes.isEmpty()) {
+        if (!noted && confirmed.size() == gone.size()) {
             settled = inputs;
-        } else {
-            send(new MirrorCommand.Report(notes, System.currentTimeMillis()));
         }
         return false;
+    }
+
+    /**
+     * Stores the findings of a round. Returns false if they are stored already.
+     *
+     * @param complete false while the link still adds followers
+     */
+    private boolean note(List<Mirror> mirrors, MissingFollowers missing, boolean complete) {
+        List<MirrorCommand.Note> notes = new ArrayList<>();
+        for (Mirror mirror : mirrors) {
+            MirrorState stored = mirror.stream().copy();
+            String text =
+                    complete
+                            ? SourceErrors.cut(
+                                    missing.leftBehind(
+                                            mirror.stream().name(), mirror.spec().stream()))
+                            : stored.leftBehind();
+            List<Long> originals = missing.orphans().originals(mirror.stream());
+            if (!stored.withFollowers(text, originals).equals(stored)
+                    && notes.size() < MetadataCommand.STEP) {
+                notes.add(
+                        new MirrorCommand.LeftBehind(mirror.id(), mirror.epoch(), text, originals));
+            }
+        }
+        if (!notes.isEmpty()) {
+            send(new MirrorCommand.Report(notes, System.currentTimeMillis()));
+        }
+        return !notes.isEmpty();
     }
 
     /** A lost or refused command leaves the difference, so the next round repeats it. */

@@ -43,6 +43,10 @@ class LaterObjectsTest {
                 west, new Promotion.Order(shop, List.of(), acceptLoss, false), _ -> {});
     }
 
+    private String leftBehind() {
+        return ObjectFacts.of(west.admin().get("Stream", shop, "orders").getFirst()).leftBehind();
+    }
+
     private List<String> names() {
         return west.admin().get("", shop, "").stream().map(each -> each.ref().name()).toList();
     }
@@ -79,7 +83,7 @@ class LaterObjectsTest {
 
     @Test
     @Tag("slow")
-    void aChangedPipelineIsUpdatedAndADeletedOneIsNamed() {
+    void aChangedPipelineIsUpdatedAndADeletedOneGoes() {
         Site east = Site.east();
         mirror(east, "changed-objects");
         apply(east, "Pipeline", "checkout", "input: orders, stages: [{name: charge}]");
@@ -96,14 +100,33 @@ class LaterObjectsTest {
         assertThat(names()).contains("sent");
 
         east.admin().delete(List.of(new ObjectRef("Pipeline", shop, "checkout")), true, false);
-        Site.until(() ->
-                ObjectFacts.of(west.admin().get("Stream", shop, "orders").getFirst())
-                        .leftBehind()
-                        .contains("still has Pipeline/" + shop + "/checkout"));
-        assertThat(promote(false).shortfall()).isEqualTo(FailureKind.CONFLICT);
-
-        west.admin().delete(List.of(new ObjectRef("Pipeline", shop, "checkout")), true, false);
+        Site.until(() -> !names().contains("checkout"));
         Site.eventually(() -> promote(false).failure() == null);
+    }
+
+    @Test
+    @Tag("slow")
+    void onlyAFollowerWhoseOriginalWasDeletedGoes() {
+        Site east = Site.east();
+        mirror(east, "renamed-objects");
+        apply(west, "Group", "early", "stream: orders, mirror: true");
+        apply(east, "Group", "shipping", "stream: orders");
+        apply(east, "Schedule", "leap", "stream: orders, cron: '0 0 29 2 *'");
+        Site.until(() -> names().containsAll(List.of("shipping", "leap")));
+
+        apply(east, "Group", "delivery", "stream: orders");
+        east.admin()
+                .delete(
+                        List.of(
+                                new ObjectRef("Group", shop, "shipping"),
+                                new ObjectRef("Schedule", shop, "leap")),
+                        true,
+                        false);
+
+        Site.until(() -> leftBehind().startsWith("still has Group/" + shop + "/early, which"));
+        Site.until(() -> !names().contains("shipping"));
+        assertThat(names()).contains("early", "delivery").doesNotContain("leap");
+        assertThat(promote(false).shortfall()).isEqualTo(FailureKind.CONFLICT);
     }
 
     @Test

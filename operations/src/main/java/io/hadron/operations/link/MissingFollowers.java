@@ -12,24 +12,17 @@ import io.hadron.core.cluster.machine.HeapNeed;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.planner.StreamDefaults;
-import io.hadron.core.model.GroupSpec;
 import io.hadron.core.model.Kind;
 import io.hadron.core.model.Owned;
-import io.hadron.core.model.PipelineSpec;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
 import io.hadron.core.model.QualifiedName;
-import io.hadron.core.model.RedriveMarks;
-import io.hadron.core.model.ScheduleSpec;
 import io.hadron.core.model.SchemaObject;
-import io.hadron.core.model.Spec;
-import io.hadron.core.model.WorkSpec;
 import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.DdlRenderer;
 import io.hadron.ddl.DdlResult;
 import io.hadron.ddl.SourceFile;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +40,7 @@ public final class MissingFollowers {
     private final MetadataView view;
     private final List<String> roles;
     private final MirrorDocuments documents;
-    private final Map<ObjectRef, List<ObjectRef>> followersOf = new HashMap<>();
+    private final OrphanedFollowers orphans;
 
     public MissingFollowers(MetadataView view, String link, LinkCalls.Survey source) {
         this.view = view;
@@ -58,16 +51,6 @@ public final class MissingFollowers {
             if (!Owned.isOwned(ref.name()) && ref.kind() != Kind.JOB) {
                 var name = new ObjectRef(ref.kind().text(), ref.namespace(), ref.name());
                 here.add(new ObjectInfo(name, 0, 0, DdlRenderer.yaml(object), "", "", 0));
-                // The source creates the groups of a redrive at their first use.
-                if (object.spec().follows() && !RedriveMarks.isName(ref.name())) {
-                    for (String stream : streams(object.spec())) {
-                        followersOf
-                                .computeIfAbsent(
-                                        new ObjectRef("Stream", ref.namespace(), stream),
-                                        _ -> new ArrayList<>())
-                                .add(name);
-                    }
-                }
             }
         }
         this.documents =
@@ -77,16 +60,11 @@ public final class MissingFollowers {
                         here,
                         view.featureLevel(),
                         view.nodes().stream().allMatch(node -> node.profile().hasTier()));
+        this.orphans = new OrphanedFollowers(view, source, documents);
     }
 
-    private static List<String> streams(Spec follower) {
-        return switch (follower) {
-            case GroupSpec group -> List.of(group.stream().value());
-            case PipelineSpec pipeline -> List.of(pipeline.input().value());
-            case ScheduleSpec schedule -> List.of(schedule.stream().value());
-            case WorkSpec connector -> connector.streams();
-            case Spec _ -> List.of();
-        };
+    public OrphanedFollowers orphans() {
+        return orphans;
     }
 
     /**
@@ -155,20 +133,17 @@ public final class MissingFollowers {
         if (!all.isEmpty()) {
             parts.add("lacks " + Omission.some(all));
         }
-        List<ObjectRef> orphans = new ArrayList<>(followersOf.getOrDefault(ref(mirror), List.of()));
-        for (ObjectRef user : documents.users(ref(source))) {
-            orphans.remove(new ObjectRef(user.kind(), mirror.namespace().value(), user.name()));
-        }
-        if (!orphans.isEmpty()) {
+        List<SchemaObject> unmatched = orphans.of(mirror, source);
+        if (!unmatched.isEmpty()) {
             parts.add(
                     "still has "
-                            + Omission.some(orphans.stream().map(ObjectRef::toString).toList())
+                            + Omission.some(unmatched.stream().map(each -> each.ref().toString()).toList())
                             + ", which the source does not show");
         }
         return String.join(", and ", parts);
     }
 
-    private static ObjectRef ref(QualifiedName stream) {
+    static ObjectRef ref(QualifiedName stream) {
         return new ObjectRef("Stream", stream.namespace().value(), stream.name().value());
     }
 }

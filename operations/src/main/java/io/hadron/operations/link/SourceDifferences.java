@@ -139,14 +139,16 @@ final class SourceDifferences {
         return Stream.concat(namespaces.stream(), Stream.of(NamespaceName.DEFAULT.value()))
                 .distinct()
                 .sorted()
-                .filter(namespace ->
-                        !roles.isEmpty()
-                                && roles.stream().noneMatch(role -> showsAll(role, namespace)))
+                .filter(namespace -> isHidden(roles, namespace))
                 .map(namespace ->
                         "the link's token may not view all of the source's namespace "
                                 + namespace
                                 + ", so more may stay behind: give it view: [\"*\"] there")
                 .toList();
+    }
+
+    static boolean isHidden(List<String> roles, String namespace) {
+        return !roles.isEmpty() && roles.stream().noneMatch(role -> showsAll(role, namespace));
     }
 
     private static boolean showsAll(String role, String namespace) {

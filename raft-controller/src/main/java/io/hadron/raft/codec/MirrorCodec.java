@@ -99,7 +99,7 @@ final class MirrorCodec {
             out.setPromotedFrom(encode(origin));
         }
         state.promotedGroups().forEach(group -> out.addPromotedGroups(group.value()));
-        out.setLeftBehind(state.leftBehind());
+        out.setLeftBehind(state.leftBehind()).addAllOriginals(state.originals());
         out.addAllPromotedEnds(state.promotedEnds()).setLossAtMs(state.lossAtMs());
         state.parts()
                 .forEach((partition, part) -> out.addParts(encode(part).setPartition(partition)));
@@ -136,7 +136,8 @@ final class MirrorCodec {
                 state.getPromotedGroupsList().stream().map(ObjectId::new).toList(),
                 state.getPromotedEndsList(),
                 state.getLossAtMs(),
-                state.getLeftBehind());
+                state.getLeftBehind(),
+                state.getOriginalsList());
     }
 
     private static CrcMirrorPin encode(MirrorState.Pin pin) {
@@ -214,7 +215,7 @@ final class MirrorCodec {
                                             copied.periods(),
                                             copied.lineage()));
             case MirrorCommand.SourceRestored source -> out.setSourceCreatedMs(source.createdMs());
-            case MirrorCommand.LeftBehind left -> out.setLeftBehind(left.text());
+            case MirrorCommand.LeftBehind left -> out.setLeftBehind(left.text()).addAllOriginals(left.originals());
             case MirrorCommand.Held held ->
                     out.setPartition(held.partition()).setHeldAtMs(held.atMs());
         };
@@ -254,7 +255,7 @@ final class MirrorCodec {
                             new ScheduleLineage(schedule.getIdentity(), schedule.getSettledMs()));
             case SOURCE_CREATED_MS ->
                     new MirrorCommand.SourceRestored(stream, epoch, note.getSourceCreatedMs());
-            case LEFT_BEHIND -> new MirrorCommand.LeftBehind(stream, epoch, note.getLeftBehind());
+            case LEFT_BEHIND -> new MirrorCommand.LeftBehind(stream, epoch, note.getLeftBehind(), note.getOriginalsList());
             case NOTE_NOT_SET -> throw ValueCodec.unknown("note", note);
         };
     }

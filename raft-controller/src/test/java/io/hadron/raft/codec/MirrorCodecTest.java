@@ -56,7 +56,7 @@ class MirrorCodecTest {
                                         2,
                                         List.of(period),
                                         new ScheduleLineage("first", 9)),
-                                new MirrorCommand.LeftBehind(ID, 1, "Group/a/g"),
+                                new MirrorCommand.LeftBehind(ID, 1, "Group/a/g", List.of(-7L)),
                                 new MirrorCommand.SourceRestored(ID, 1, 8)),
                         5);
         assertThat(CommandCodec.decode(ByteBuffer.wrap(CommandCodec.encode(report))))
@@ -70,7 +70,7 @@ class MirrorCodecTest {
             assertThat(MirrorCodec.decode(MirrorCodec.encode(link))).isEqualTo(link);
         }
         MirrorSpec mirror = new MirrorSpec.Linked("l", NAME, true, "a..b", true);
-        MirrorState lacking = MirrorState.NONE.withLeftBehind("Group/a/g");
+        MirrorState lacking = MirrorState.NONE.withFollowers("Group/a/g", List.of(-7L));
         assertThat(MirrorCodec.decode(MirrorCodec.encode(lacking))).isEqualTo(lacking);
         assertThat(MirrorCodec.decode(MirrorCodec.encode(mirror))).isEqualTo(mirror);
         MirrorState restored =

@@ -117,6 +117,7 @@ final class MirrorReports {
         private MirrorState.@Nullable Pin pin;
         private String obstacle;
         private String leftBehind;
+        private List<Long> originals;
         private boolean stopped;
 
         Draft(StreamInfo before) {
@@ -126,6 +127,7 @@ final class MirrorReports {
             this.pin = before.copy().pin();
             this.obstacle = before.copy().obstacle();
             this.leftBehind = before.copy().leftBehind();
+            this.originals = before.copy().originals();
         }
 
         void take(MirrorCommand.Note note) {
@@ -140,7 +142,10 @@ final class MirrorReports {
                 }
                 case MirrorCommand.ScheduleCopied original -> copy(original);
                 case MirrorCommand.SourceRestored source -> backdate(source.createdMs());
-                case MirrorCommand.LeftBehind left -> leftBehind = left.text();
+                case MirrorCommand.LeftBehind left -> {
+                    leftBehind = left.text();
+                    originals = left.originals();
+                }
                 case MirrorCommand.Lost lost -> lose(lost.partition(), lost.total());
                 case MirrorCommand.Held held ->
                         change(held.partition(), part -> part.withHeldAt(held.atMs()));
@@ -271,7 +276,7 @@ final class MirrorReports {
                             before.name(),
                             spec,
                             new MirrorState(before.copy().epoch(), pin, obstacle, parts)
-                                    .withLeftBehind(leftBehind),
+                                    .withFollowers(leftBehind, originals),
                             before.tier());
             if (!next.equals(before)) {
                 editor.put(next);
