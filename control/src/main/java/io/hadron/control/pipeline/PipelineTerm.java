@@ -153,6 +153,7 @@ public final class PipelineTerm {
         boolean _ =
                 writer.change(() -> {
                     followLevel();
+                    holdAfterLosses();
                     action.run();
                 });
     }
@@ -297,8 +298,24 @@ public final class PipelineTerm {
         }
     }
 
+    /** Acts on each forced recovery once, before any timer or resume. */
+    private void holdAfterLosses() {
+        for (ObjectId id : pumps.keySet()) {
+            PipelineInfo info = writer.metadata().pipeline(id);
+            if (info != null && info.lossId() > partition.log().group()) {
+                PipelineView view = writer.view.pipeline(id);
+                if (view != null
+                        && !view.isFollowing()
+                        && info.lossId() > view.pipeline.clock.lossId()) {
+                    writer.step(new PipelineInput.Hold(id, info.lossId()));
+                }
+            }
+        }
+    }
+
     private void endTurn() {
         followLevel();
+        holdAfterLosses();
         long wakeMs = writer.pace.beginTurn();
         limits.beginTurn();
         writer.step(new PipelineInput.RetainInput(partition.spec().retention().time()));

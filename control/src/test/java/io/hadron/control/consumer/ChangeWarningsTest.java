@@ -268,6 +268,7 @@ class ChangeWarningsTest {
     @ParameterizedTest
     @CsvSource({
         "in, write their outputs twice",
+        "in, hadron pipeline resume default/",
         "in, cancelled delays",
         "in, dead letters may be written twice",
         "out, does not write lost outputs again",

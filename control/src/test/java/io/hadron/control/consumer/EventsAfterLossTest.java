@@ -16,6 +16,26 @@ class EventsAfterLossTest {
             "stages: [{name: a, await: {types: [ok]}}, {name: b, after: [a], await: {types: [ok]}}]";
 
     @Test
+    void eachLossPausesEveryPartitionOnce() throws InterruptedException {
+        try (var input = new ThreePartitions(TWO_WAITS, HEAP)) {
+            input.produce(0, "order", 0, 10);
+            input.settle();
+            input.announceLoss();
+            input.until(() -> input.sum(part -> part.getHeld() ? 1 : 0) == 3);
+
+            for (int index = 0; index < 3; index++) {
+                input.pause(index, false);
+            }
+            input.produce(1, "ok", 0, 10);
+            input.until(() -> input.figures(0).getStages(1).getAwaiting() == 10);
+            assertThat(input.figures(0).getPaused()).isFalse();
+
+            input.announceLoss();
+            input.until(() -> input.sum(part -> part.getHeld() ? 1 : 0) == 3);
+        }
+    }
+
+    @Test
     void instancesOutliveTheirLostEventsAndNewOnesStart() throws InterruptedException {
         try (var input = new ThreePartitions(TWO_WAITS, HEAP)) {
             input.produce(0, "order", 0, 10);

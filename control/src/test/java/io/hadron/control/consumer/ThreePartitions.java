@@ -7,6 +7,8 @@ import io.hadron.control.stream.ProduceCall;
 import io.hadron.control.stream.StreamClock;
 import io.hadron.control.stream.TransactionPost;
 import io.hadron.core.cluster.MetadataView;
+import io.hadron.core.cluster.state.MetadataEditor;
+import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.model.ControlGroupId;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.ObjectId;
@@ -93,6 +95,14 @@ final class ThreePartitions implements TransactionPost, AutoCloseable {
         PartitionBench bench = up.get(index);
         return bench.ask(() ->
                 new long[] {bench.partition.log().endOffset(), bench.consumers.log().endOffset()});
+    }
+
+    /** Changes the pipeline's metadata as a forced recovery of any partition does. */
+    void announceLoss() {
+        var editor = new MetadataEditor((MetadataState) schema, schema.version() + 1);
+        editor.put(schema.pipelines().iterator().next().withLossId(editor.nextObjectId().value()));
+        schema = editor.state();
+        up.values().forEach(bench -> bench.on(bench.consumers.pipelines()::queueFlush));
     }
 
     /** Goes on by force with a copy whose logs end here. {@link Long#MAX_VALUE} keeps a log. */

@@ -100,9 +100,21 @@ public sealed interface SchemaObject {
      * A pipeline.
      *
      * @param streamId the input at the time the pipeline was created
+     * @param lossId names the last forced recovery that has paused the pipeline; 0 = none. It comes
+     *     from the counter of all ids, so a partition with a higher id is younger than the loss
      */
-    record PipelineInfo(ObjectMeta meta, QualifiedName name, ObjectId streamId, PipelineSpec spec)
+    record PipelineInfo(
+            ObjectMeta meta, QualifiedName name, ObjectId streamId, PipelineSpec spec, long lossId)
             implements SchemaObject, OnStream {
+        public PipelineInfo(
+                ObjectMeta meta, QualifiedName name, ObjectId streamId, PipelineSpec spec) {
+            this(meta, name, streamId, spec, 0);
+        }
+
+        public PipelineInfo withLossId(long id) {
+            return new PipelineInfo(meta, name, streamId, spec, id);
+        }
+
         public boolean mirror() {
             return spec.mirror();
         }

@@ -194,9 +194,9 @@ class DefaultTimesTest {
                         new PipelineEntry.SafeDefaultsBegun(1),
                         new PipelineEntry.PauseTimed(Rig.ID, 2),
                         new PipelineEntry.HistoryAged(Rig.ID, 3),
-                        new PipelineEntry.HoldChanged(Rig.ID, 4, true));
+                        new PipelineEntry.HoldChanged(Rig.ID, 4, true, 5));
         byte[] record = PipelineLogCodec.encode(List.of(), entries);
-        assertThat(hex.formatHex(record)).isEqualTo("7000000000640165070266070367070401");
+        assertThat(hex.formatHex(record)).isEqualTo("700000000064016507026607036707040105");
         assertThat(PipelineLogCodec.entries(ByteBuffer.wrap(record))).isEqualTo(entries);
 
         rig.tick(500);

@@ -126,6 +126,7 @@ public final class Recoveries {
                 + leader
                 + " does not have, even if they were acknowledged; acks and positions of"
                 + " consumer groups return to its state; stages of pipelines may run twice"
+                + "; pipelines stay paused until hadron pipeline resume"
                 + (wanted.keySet().stream()
                                 .anyMatch(partition ->
                                         partition.stream().equals(TransactionIds.STREAM))

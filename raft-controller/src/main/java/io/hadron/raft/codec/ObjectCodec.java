@@ -85,6 +85,7 @@ final class ObjectCodec {
             case PipelineInfo pipeline ->
                     out.setPipeline(SpecCodec.encode(pipeline.spec()))
                             .setFollows(pipeline.mirror())
+                            .setLossId(pipeline.lossId())
                             .setStreamId(pipeline.streamId().value());
         }
         return out.build();
@@ -130,7 +131,8 @@ final class ObjectCodec {
                             meta,
                             ref.qualified(),
                             new ObjectId(object.getStreamId()),
-                            SpecCodec.decodePipeline(object.getPipeline(), object.getFollows()));
+                            SpecCodec.decodePipeline(object.getPipeline(), object.getFollows()),
+                            object.getLossId());
             case CONNECTOR, JOB, ACCOUNT, PLUGIN ->
                     new WorkInfo(
                             meta, ref.qualified(), ValueCodec.decode(ref.kind(), object.getWork()));

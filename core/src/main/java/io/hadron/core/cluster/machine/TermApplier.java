@@ -5,9 +5,11 @@ import io.hadron.core.cluster.MetadataCommand.GroupTerm;
 import io.hadron.core.cluster.MetadataCommand.NewLeader;
 import io.hadron.core.cluster.MetadataCommand.StartTerms;
 import io.hadron.core.cluster.MetadataCommand.TermChange;
+import io.hadron.core.cluster.MetadataEvent;
 import io.hadron.core.cluster.MetadataOutcome;
 import io.hadron.core.cluster.MetadataOutcome.Refusal;
 import io.hadron.core.cluster.MetadataOutcome.RefusalReason;
+import io.hadron.core.cluster.planner.RecoveryLosses;
 import io.hadron.core.cluster.quorum.GroupPair;
 import io.hadron.core.cluster.quorum.LostMajority;
 import io.hadron.core.cluster.quorum.OnlyCopies;
@@ -20,6 +22,7 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
+import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.StreamSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -240,6 +243,12 @@ final class TermApplier {
             terms.add(new GroupTerm(next.id(), next.term()));
         }
         edits.emit();
+        for (PipelineInfo pipeline : RecoveryLosses.paused(editor.state(), pair.data().stream())) {
+            // A dormant partition need not wake: its next leader pauses before any timer fires.
+            PipelineInfo held = pipeline.withLossId(editor.nextObjectId().value());
+            editor.put(held);
+            editor.emit(new MetadataEvent.PipelineChanged(held));
+        }
         editor.put(
                 new AuditRecord(
                         editor.version(),

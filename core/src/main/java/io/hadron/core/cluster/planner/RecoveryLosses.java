@@ -4,7 +4,9 @@ import io.hadron.core.cluster.MetadataView;
 import io.hadron.core.model.ControlGroup;
 import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.NodeId;
+import io.hadron.core.model.ObjectId;
 import io.hadron.core.model.OwnLetters;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.core.model.SchemaObject.PipelineInfo;
 import io.hadron.core.model.SchemaObject.StreamInfo;
 import java.util.ArrayList;
@@ -49,6 +51,28 @@ public final class RecoveryLosses {
                 .toList();
     }
 
+    /**
+     * Returns the pipelines that a forced recovery of any partition of a stream pauses: those that
+     * read it, and their callers, whose timeouts would cancel the paused children.
+     */
+    public static List<PipelineInfo> paused(MetadataView view, ObjectId stream) {
+        if (view.featureLevel() < FeatureLevel.SAFE_DEFAULTS) {
+            return List.of();
+        }
+        List<PipelineInfo> found = new ArrayList<>(view.pipelinesOf(stream));
+        for (int i = 0; i < found.size(); i++) {
+            QualifiedName callee = found.get(i).name();
+            for (PipelineInfo caller : view.pipelines()) {
+                if (caller.name().namespace().equals(callee.namespace())
+                        && caller.spec().callees().contains(callee.name())
+                        && !found.contains(caller)) {
+                    found.add(caller);
+                }
+            }
+        }
+        return found.stream().filter(pipeline -> !pipeline.mirror()).toList();
+    }
+
     private static void addUsers(List<String> losses, MetadataView view, StreamInfo stream) {
         if (view.stream(TransactionStream.NAME) != null && !SystemStreams.contains(stream.name())) {
             losses.add("recent transactions may remain in part");
@@ -84,6 +108,12 @@ public final class RecoveryLosses {
             if (pipeline.spec().targets(pipeline.name()).contains(stream.name())) {
                 losses.add(pipeline.ref() + " does not write lost outputs again");
             }
+        }
+        for (PipelineInfo pipeline : paused(view, stream.id())) {
+            losses.add(
+                    pipeline.ref()
+                            + " is paused by the recovery; publish its lost events again, and then run hadron pipeline resume "
+                            + pipeline.name());
         }
         if (read && !guarded) {
             losses.add(

@@ -48,7 +48,11 @@ public sealed interface PipelineInput {
      * Pauses a pipeline whose state is from before a loss; see {@link PipelineEntry.HoldChanged}.
      * It is ignored below feature level 20.
      */
-    record Hold(ObjectId pipeline) implements PipelineInput {}
+    record Hold(ObjectId pipeline, long lossId) implements PipelineInput {
+        public Hold(ObjectId pipeline) {
+            this(pipeline, 0);
+        }
+    }
 
     /** Merges up to this many instances of a copied round. */
     record MergeCopy(ObjectId pipeline, int most) implements PipelineInput {}

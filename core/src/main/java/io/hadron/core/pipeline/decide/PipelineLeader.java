@@ -159,7 +159,7 @@ public final class PipelineLeader {
                     record.decideLazily(new PipelineEntry.IdsForgotten(in.pipeline(), in.early()));
             case PipelineInput.Identify in -> record.decide(in.entry());
             case PipelineInput.SetPaused in -> pause(in);
-            case PipelineInput.Hold in -> hold(in.pipeline());
+            case PipelineInput.Hold in -> hold(in.pipeline(), in.lossId());
             case PipelineInput.RetainInput in -> history.retainInput(in.time());
             case PipelineInput.Define in -> define(in, driverMs);
             case PipelineInput.Restore in -> {
@@ -190,10 +190,10 @@ public final class PipelineLeader {
         }
     }
 
-    private void hold(ObjectId id) {
+    private void hold(ObjectId id, long lossId) {
         if (state.rules().hasSafeDefaults()) {
             orders.pause(new PipelineInput.SetPaused(id, true));
-            record.decide(new PipelineEntry.HoldChanged(id, clock.nowMs(), true));
+            record.decide(new PipelineEntry.HoldChanged(id, clock.nowMs(), true, lossId));
         }
     }
 

@@ -303,10 +303,17 @@ public sealed interface PipelineEntry {
     record PauseTimed(ObjectId pipeline, long atMs) implements OfDefaults {}
 
     /**
-     * A restore or a forced promotion begins a hold, and the resume ends it. No time limit that is
-     * over by then fails or cancels anything, since its event may have been lost.
+     * A restore, a forced promotion or a forced recovery begins a hold, and the resume ends it. No
+     * time limit that is over by then fails or cancels anything, since its event may have been lost.
+     *
+     * @param lossId see {@code PipelineInfo.lossId}; 0 unless a forced recovery begins the hold
      */
-    record HoldChanged(ObjectId pipeline, long atMs, boolean held) implements OfDefaults {}
+    record HoldChanged(ObjectId pipeline, long atMs, boolean held, long lossId)
+            implements OfDefaults {
+        public HoldChanged(ObjectId pipeline, long atMs, boolean held) {
+            this(pipeline, atMs, held, 0);
+        }
+    }
 
     /**
      * The history forgets the instances that have ended by a time, except those whose work may go

@@ -22,6 +22,8 @@ public final class PipelineClock {
     /** The wall time at which the hold has ended; 0 = there was none. */
     private long heldToMs;
 
+    private long lossId;
+
     /** The end of each pause, by its begin. */
     private final NavigableMap<Long, Long> pauses = new TreeMap<>();
 
@@ -33,6 +35,11 @@ public final class PipelineClock {
     /** Tells whether the pipeline waits for its first resume after a loss. */
     public boolean isHeld() {
         return heldToMs == LASTS;
+    }
+
+    /** Returns the id of the last forced recovery that has begun a hold; 0 if none has. */
+    public long lossId() {
+        return lossId;
     }
 
     /** Tells whether a wall time has passed before the end of the hold. */
@@ -65,6 +72,7 @@ public final class PipelineClock {
 
     void hold(HoldChanged entry, long wallAheadMs) {
         heldToMs = entry.held() ? LASTS : Math.max(1, entry.atMs() + wallAheadMs);
+        lossId = Math.max(lossId, entry.lossId());
         restart(entry.held(), entry.atMs());
     }
 
@@ -90,12 +98,16 @@ public final class PipelineClock {
 
     void write(ByteWriter out) {
         out.writeNumber(heldToMs);
+        if (heldToMs > 0) {
+            out.writeNumber(lossId);
+        }
         out.writeNumber(sinceMs);
         ListCodec.writePairs(out, pauses);
     }
 
     void read(ByteReader in) {
         heldToMs = in.readNumber();
+        lossId = heldToMs > 0 ? in.readNumber() : 0;
         sinceMs = in.readNumber();
         pauses.putAll(ListCodec.readPairs(in));
     }

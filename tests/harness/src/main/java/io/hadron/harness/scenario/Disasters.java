@@ -177,6 +177,7 @@ final class Disasters {
                 "--yes",
                 "--reason",
                 "harness");
+        resume();
         expectRepeats(goOn(point, false));
     }
 

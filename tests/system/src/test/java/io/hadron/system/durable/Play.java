@@ -156,6 +156,8 @@ enum Play {
     private static void recover(Scene scene, Runnable lateWork) throws Exception {
         InProcessNode survivor = scene.first.node(3);
         until(() -> scene.node.client().admin().status().groups().underReplicated() == 0);
+        List<ObjectRef> running =
+                running(scene).stream().filter(each -> each.kind().equals("Pipeline")).toList();
         survivor.stop();
         lateWork.run();
         scene.stopWorker();
@@ -166,6 +168,7 @@ enum Play {
                 scene,
                 survivor,
                 "cluster recover --all-lost --leader 3 --accept-loss --yes --reason fire");
+        resume(scene, running);
     }
 
     private static void takeOver(Scene scene, InProcessNode next, String command) {
