@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ import software.amazon.awssdk.utils.DateUtils;
 /**
  * Reads each shard as a task, after its parents. A split's id is {@code SHARD@CREATED}, since a
  * stream that is made anew repeats the names of its shards. Its data is the time from which no
- * record may be lost.
+ * record may be lost, with {@link #LISTED_IN_AUTO} if the stream ignored keys at the listing.
  */
 final class KinesisSource implements Source {
     private static final Logger LOG = LoggerFactory.getLogger(KinesisSource.class);
@@ -61,6 +62,8 @@ final class KinesisSource implements Source {
 
     /** The time in which a reader that starts at the oldest record must get ahead of the expiry. */
     private static final Duration HEAD_START = Duration.ofMinutes(5);
+
+    private static final String LISTED_IN_AUTO = " AUTO";
 
     private static final String NO_ORDER =
             "The Kinesis stream has the record distribution AUTO, so the records of a key arrive in any order. If their order matters, let the connector catch up, and then give the stream USER_PARTITION_KEY.";
@@ -83,10 +86,15 @@ final class KinesisSource implements Source {
     private final Start start;
     private final KinesisStream stream;
     private final AtomicBoolean reportsNoOrder = new AtomicBoolean();
+    private volatile String lastLoss = "";
     private volatile @Nullable Description described;
 
-    /** An aggregate from before this time may have been placed by AUTO, and has no second copy. */
-    private volatile Instant keysIgnoredUntil = Instant.MIN;
+    /**
+     * An aggregate from before this time may have been placed by AUTO, and has no second copy. The
+     * checkpoints keep this time for the next worker.
+     */
+    private final AtomicReference<Instant> keysIgnoredUntil =
+            new AtomicReference<>(ShardPosition.NEVER_AUTO);
 
     /** The shards of the last listing, by the ids of their splits. */
     private volatile Map<String, Shard> known = Map.of();
@@ -105,8 +113,8 @@ final class KinesisSource implements Source {
             throw new IOException(
                     "The Kinesis stream is being created. The connector waits for it.");
         }
-        if (reportsNoOrder.getAndSet(now.ignoresKeys()) != now.ignoresKeys()) {
-            context.report(now.ignoresKeys() ? NO_ORDER : "");
+        if (reportsNoOrder.getAndSet(now.ignoresKeys()) || now.ignoresKeys()) {
+            report();
         }
         List<Shard> shards = shards(now);
         Set<String> listed = shards.stream().map(Shard::shardId).collect(Collectors.toSet());
@@ -121,7 +129,7 @@ final class KinesisSource implements Source {
             found.add(
                     new Split(
                             now.splitId(shard.shardId()),
-                            owed.toString(),
+                            owed + (now.answered().isBefore(keysIgnoredUntil.get()) ? LISTED_IN_AUTO : ""),
                             Split.ENDLESS,
                             parents.stream().map(now::splitId).toList()));
         }
@@ -171,7 +179,7 @@ final class KinesisSource implements Source {
                             + " are lost.");
             return Next.done();
         }
-        ShardPosition at = position(split, checkpoint, now);
+        ShardPosition at = withAuto(position(split, checkpoint, now), now);
         Optional<GetRecordsResponse> page = stream.resume(at);
         if (page.isPresent()) {
             return emit(split, page.get(), at, now, out);
@@ -197,10 +205,7 @@ final class KinesisSource implements Source {
         ShardPosition at =
                 checkpoint.length > 0
                         ? ShardPosition.of(checkpoint)
-                        : ShardPosition.first(
-                                        Collections.min(List.of(Instant.parse(split.data()), safe)))
-                                .notBefore(now.created())
-                                .notBefore(start.time());
+                        : first(split, safe).notBefore(now.created()).notBefore(start.time());
         if (!at.time().isBefore(expiry)) {
             return at;
         }
@@ -213,6 +218,31 @@ final class KinesisSource implements Source {
                         + expiry
                         + " have expired unread.");
         return at.notBefore(safe);
+    }
+
+    private static ShardPosition first(Split split, Instant latest) {
+        Instant owed = Instant.parse(split.data().replace(LISTED_IN_AUTO, ""));
+        ShardPosition at = ShardPosition.first(Collections.min(List.of(owed, latest)));
+        return split.data().endsWith(LISTED_IN_AUTO)
+                ? at.withAutoUntil(ShardPosition.STILL_AUTO)
+                : at;
+    }
+
+    /** Joins the checkpoint's knowledge of AUTO with this worker's. */
+    private ShardPosition withAuto(ShardPosition at, Description now) {
+        if (now.ignoresKeys()) {
+            return at.withAutoUntil(ShardPosition.STILL_AUTO);
+        }
+        // Kinesis does not tell when AUTO ended, so it counts until a worker sees the change.
+        return at.withAutoUntil(
+                extendAuto(
+                        at.autoUntil().equals(ShardPosition.STILL_AUTO)
+                                ? now.answered().plus(DESCRIPTION_AGE)
+                                : at.autoUntil()));
+    }
+
+    private Instant extendAuto(Instant end) {
+        return keysIgnoredUntil.updateAndGet(until -> until.isAfter(end) ? until : end);
     }
 
     private Next emit(
@@ -232,10 +262,10 @@ final class KinesisSource implements Source {
                     wanted ? Aggregates.unpack(record.partitionKey(), data, hashKeys) : List.of();
             if (wanted && parts.isEmpty()) {
                 if (!describedAgain) {
-                    var _ = describe(); // the distribution may have changed a moment ago
+                    at = withAuto(at, describe()); // the distribution may have just changed
                     describedAgain = true;
                 }
-                if (arrival.isBefore(keysIgnoredUntil)) {
+                if (arrival.isBefore(at.autoUntil())) {
                     parts = Aggregates.unpack(record.partitionKey(), data, null);
                 } else {
                     LOG.warn(
@@ -338,7 +368,7 @@ final class KinesisSource implements Source {
                                 .orElseGet(clock::instant));
         Description before = described;
         if (now.ignoresKeys() || (before != null && before.ignoresKeys())) {
-            keysIgnoredUntil = now.answered().plus(DESCRIPTION_AGE);
+            var _ = extendAuto(now.answered().plus(DESCRIPTION_AGE));
         }
         described = now;
         return now;
@@ -351,7 +381,13 @@ final class KinesisSource implements Source {
         }
         LOG.warn("{}: {}", context.name(), loss);
         context.count("losses", 1);
-        context.report(loss);
+        lastLoss = loss;
+        report();
+    }
+
+    /** A status has one note, so neither a loss nor AUTO may replace the other. */
+    private void report() {
+        context.report((lastLoss + (reportsNoOrder.get() ? " " + NO_ORDER : "")).strip());
     }
 
     @Override

@@ -277,6 +277,39 @@ class RareAnswersTest {
         assertThat(context.note.contains("in any order")).isEqualTo(atListing.equals("AUTO"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"AUTO, ab", "USER_PARTITION_KEY, ''"})
+    void aRestartedSourceKnowsThatItsBacklogWasPlacedByAuto(String before, String values)
+            throws Exception {
+        Split split = new Split("a@1", Instant.EPOCH.toString(), Split.ENDLESS, List.of());
+        context.checkpoints.put(
+                "a@1",
+                "v1 time=1970-01-01T00:00:02Z sequence= parts=-1 limit=5 iterator=i"
+                        .getBytes(UTF_8));
+        distribution(before);
+        service.answer(
+                200, "{'Records':[],'NextShardIterator':'j','MillisBehindLatest':9000000000000}");
+        try (Source source = kinesis()) {
+            context.turn(source, split);
+        }
+
+        distribution("USER_PARTITION_KEY");
+        // y=a and x=b
+        service.answer(
+                200,
+                "{'Records':[" + aggregate(1, "0a01790a01781a0508001a01611a0508011a0162") + "]}");
+        service.answer(
+                200,
+                "{'Shards':[{'ShardId':'a','HashKeyRange':{'StartingHashKey':'0','EndingHashKey':'"
+                        + BigInteger.TWO.pow(127)
+                        + "'}}]}");
+        distribution("USER_PARTITION_KEY");
+        try (Source source = kinesis()) {
+            context.turn(source, split);
+        }
+        assertThat(String.join("", context.values())).isEqualTo(values);
+    }
+
     @Test
     void aShardThatExpiredUnreadParks() {
         stream("ACTIVE");
