@@ -1,7 +1,7 @@
 package io.hadron.proto;
 
 /**
- * The subject of a node's warning about its security. The names travel on the wire and never
+ * The subject of a node's warning about its security or setup. The names travel on the wire and never
  * change.
  */
 public enum WarningCause {
@@ -16,7 +16,17 @@ public enum WarningCause {
     /** The keys of an Issuer cannot be fetched, and the known ones stay in use. */
     ISSUER_WITH_OLD_KEYS,
     /** An Issuer admits anybody. */
-    OPEN_ISSUER;
+    OPEN_ISSUER,
+    /** The cluster does not survive the loss of a node. */
+    FEW_NODES,
+    /** Streams have one replica, although the cluster could hold three. */
+    ONE_REPLICA,
+    /** The other nodes outvote the node's clock. */
+    WRONG_CLOCK,
+    /** The node acknowledges writes before their sync. */
+    WEAK_SYNC,
+    /** The data directory holds the token of an administrator. */
+    ADMIN_TOKEN_FILE;
 
     /** Returns the cause with this name, or {@link #OTHER}. */
     public static WarningCause of(String name) {

@@ -142,15 +142,31 @@ final class ClusterFindings {
                                 object, "The certificates of node " + node.node(), node.silence()));
             }
             for (NodeWarnings.Warning warning : node.warnings()) {
-                if (warning.cause() == WarningCause.CERTIFICATE) {
-                    found.add(
-                            Kind.EXPIRING_CERTIFICATE
-                                    .at(object, "Node " + node.node() + ", " + warning.text())
-                                    .advise("Replace the node's certificate files.", ""));
+                switch (warning.cause()) {
+                    case CERTIFICATE ->
+                            found.add(
+                                    Kind.EXPIRING_CERTIFICATE
+                                            .at(object, "Node " + node.node() + ", " + warning.text())
+                                            .advise("Replace the node's certificate files.", ""));
+                    case WRONG_CLOCK -> found.add(risk(Kind.WRONG_CLOCK, object, warning));
+                    case FEW_NODES -> found.add(risk(Kind.FEW_NODES, Finding.CLUSTER, warning));
+                    case ONE_REPLICA -> found.add(risk(Kind.ONE_REPLICA, Finding.CLUSTER, warning));
+                    case WEAK_SYNC -> found.add(risk(Kind.WEAK_SYNC, object, warning));
+                    case ADMIN_TOKEN_FILE -> found.add(risk(Kind.ADMIN_TOKEN_FILE, object, warning));
+                    case OTHER,
+                            AUDIT_UNWRITTEN,
+                            ISSUER_WITHOUT_KEYS,
+                            ISSUER_WITH_OLD_KEYS,
+                            OPEN_ISSUER -> {}
                 }
             }
         }
-        return found;
+        // Every node reports the risks of the whole cluster.
+        return found.stream().distinct().toList();
+    }
+
+    private static Finding risk(Kind kind, String object, NodeWarnings.Warning warning) {
+        return kind.at(object, warning.text()).advise(warning.advice(), "");
     }
 
     static List<Finding> of(TransactionList list) {

@@ -106,7 +106,12 @@ public record Finding(
         OLD_TRANSACTION,
         TWO_REPLICAS,
         IGNORED_CONFIG,
-        EXPIRING_CERTIFICATE;
+        EXPIRING_CERTIFICATE,
+        WRONG_CLOCK,
+        FEW_NODES,
+        ONE_REPLICA,
+        WEAK_SYNC,
+        ADMIN_TOKEN_FILE;
 
         @Override
         public String toString() {

@@ -120,7 +120,12 @@ class FindingsTest {
                         "issuer-without-keys Issuer/corp!",
                         "open-issuer Issuer/corp",
                         "cannot-check Node/2",
-                        "expiring-certificate Node/1");
+                        "expiring-certificate Node/1",
+                        "wrong-clock Node/1",
+                        "few-nodes Cluster",
+                        "one-replica Cluster",
+                        "weak-sync Node/1",
+                        "admin-token-file Node/1");
     }
 
     @Test

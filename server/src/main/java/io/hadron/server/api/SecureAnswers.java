@@ -142,6 +142,12 @@ record SecureAnswers(
                             .setText(warning.text())
                             .setAdvice(warning.advice()));
         }
+        own.addAllRisks(
+                SetupRisks.of(
+                        config,
+                        api.handlers.metadata.get(),
+                        node.self(),
+                        node.cluster().clockError()));
         List<ToleratedCaller> callers = tolerated(api);
         int shown = Math.min(callers.size(), MAX_CALLERS);
         return own.addAllCallers(callers.subList(0, shown))

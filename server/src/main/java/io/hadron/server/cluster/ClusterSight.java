@@ -102,6 +102,11 @@ public interface ClusterSight {
         return List.of();
     }
 
+    /** How far this node's clock is ahead of the cluster's time; zero unless that needs a person. */
+    default Duration clockError() {
+        return Duration.ZERO;
+    }
+
     /** The cluster's time, which one wrong clock does not change. Never virtual. */
     default InstantSource time() {
         return InstantSource.system();

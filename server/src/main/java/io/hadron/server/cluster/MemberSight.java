@@ -128,6 +128,11 @@ final class MemberSight implements ClusterSight {
     }
 
     @Override
+    public Duration clockError() {
+        return Duration.ofMillis(clock.errorMs());
+    }
+
+    @Override
     public InstantSource time() {
         return clock.clusterTime();
     }

@@ -229,10 +229,15 @@ public final class NodeClock implements StreamClock {
         }
     }
 
-    private synchronized void compare() {
+    /** See {@link ClusterSight#clockError}. */
+    synchronized long errorMs() {
         look();
-        long ahead = agreed.isSettled() ? agreed.errorMs() : 0;
-        boolean apart = Math.abs(ahead) >= APART_MS;
+        return agreed.isSettled() && Math.abs(agreed.errorMs()) >= APART_MS ? agreed.errorMs() : 0;
+    }
+
+    private synchronized void compare() {
+        long ahead = errorMs();
+        boolean apart = ahead != 0;
         if (apart && !saidApart) {
             LOG.warn(
                     "this node's clock is {} {} the cluster's time, and is ignored."

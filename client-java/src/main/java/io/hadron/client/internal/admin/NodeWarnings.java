@@ -4,9 +4,10 @@ import io.hadron.client.internal.net.OlderNodeTexts;
 import io.hadron.proto.WarningCause;
 import io.hadron.proto.wire.NodeSecurity;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * The warnings of one node about its security, with their causes.
+ * The warnings of one node about its security and setup, with their causes.
  *
  * @param silence the reason why the node has not answered, or empty
  */
@@ -22,7 +23,7 @@ public record NodeWarnings(String node, String silence, List<Warning> warnings) 
         return new NodeWarnings(
                 Integer.toString(node.getNode()),
                 node.getSilence(),
-                node.getWarningsList().stream()
+                Stream.concat(node.getWarningsList().stream(), node.getRisksList().stream())
                         .map(OlderNodeTexts::completed)
                         .map(one ->
                                 new Warning(
