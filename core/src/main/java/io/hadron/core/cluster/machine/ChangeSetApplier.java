@@ -13,7 +13,6 @@ import io.hadron.core.cluster.state.MetadataEditor;
 import io.hadron.core.cluster.state.MetadataState;
 import io.hadron.core.cluster.state.StateEntry;
 import io.hadron.core.model.FeatureLevel;
-import io.hadron.core.model.Kind;
 import io.hadron.core.model.Managed;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.ObjectRef;
@@ -127,8 +126,7 @@ final class ChangeSetApplier {
             return "";
         }
         ObjectRef first = applied.getFirst().ref();
-        boolean ofAdministrator = first.kind().isClusterWide() || first.kind() == Kind.NAMESPACE;
-        return ofAdministrator ? NamespaceName.SYSTEM.value() : first.namespace();
+        return first.kind().inNamespace() ? first.namespace() : NamespaceName.SYSTEM.value();
     }
 
     private static MetadataOutcome rejected(ProblemCode code, String message, String advice) {
