@@ -41,6 +41,7 @@ final class MirrorDocuments {
     private final boolean hasTier;
     private final int featureLevel;
     private final List<String> roles;
+    private final LinkReach reach;
     private final Map<ObjectRef, String> source = new LinkedHashMap<>();
     private final Map<ObjectRef, String> local = new HashMap<>();
     private final Map<ObjectRef, List<ObjectRef>> groupsOf = new HashMap<>();
@@ -72,6 +73,7 @@ final class MirrorDocuments {
         this.hasTier = hasTier;
         this.order = order;
         here.forEach(object -> local.put(object.ref(), object.yaml()));
+        this.reach = new LinkReach(order.link(), local);
         for (ObjectInfo exported : atSource.objects()) {
             ObjectInfo object = ComparedObject.withoutExportedDefaults(exported);
             ObjectRef ref = object.ref();
@@ -191,6 +193,10 @@ final class MirrorDocuments {
             leaveBehind(ref, "a local object has its name");
         } else if (featureLevel < FeatureLevel.SURVIVAL && !ref.kind().equals("Group")) {
             leaveBehind(ref, "this cluster needs hadron cluster upgrade");
+        } else if (onlyAdds && (isWorkflow(ref) || !local.containsKey(ref))) {
+            for (ObjectRef target : reach.exceeded(ref, read(source, ref))) {
+                leaveBehind(ref, "it writes to " + target + ", which is outside the link");
+            }
         }
         return !obstacles.containsKey(ref);
     }

@@ -10,6 +10,8 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.operations.Report;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MirrorDocumentsTest {
     private static ObjectInfo object(String kind, String name, String spec) {
@@ -34,6 +36,55 @@ class MirrorDocumentsTest {
                         false);
         documents.add(StreamPattern.parse(pattern, "shop"));
         return documents.yaml();
+    }
+
+    private static ObjectInfo bare(String kind, String namespace, String name) {
+        return new ObjectInfo(new ObjectRef(kind, namespace, name), 1, 1, "{spec: {}}", "", "", 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    Group    | stream: orders, deadLetter: fresh                                 | true
+                    Group    | stream: orders, deadLetter: ours                                  | false
+                    Pipeline | input: orders, deadLetter: ours                                   | false
+                    Pipeline | input: orders, stages: [{outputs: [{stream: fresh}]}]             | true
+                    Pipeline | input: orders, stages: [{outputs: [{stream: ours}]}]              | false
+                    Pipeline | input: orders, stages: [{outputs: [{namespace: new, stream: a}]}] | true
+                    Pipeline | input: orders, stages: [{outputs: [{namespace: pay, stream: a}]}] | false
+                    Pipeline | input: orders, stages: [{call: child}]                            | false
+                    """)
+    void aLinkAddsNoWriterOfLocalObjects(String kind, String spec, boolean added) {
+        ObjectInfo writer = object(kind, "writer", spec);
+        ObjectInfo orders = object("Stream", "orders", "mirror: {link: eu, stream: shop/orders}");
+        ObjectInfo ours = object("Stream", "ours", "");
+        ObjectInfo child = object("Pipeline", "child", "input: orders");
+        List<ObjectInfo> source =
+                List.of(
+                        object("Stream", "orders", ""),
+                        object("Stream", "fresh", ""),
+                        bare("Stream", "new", "a"),
+                        bare("Stream", "pay", "a"),
+                        ours,
+                        child,
+                        writer);
+        var documents =
+                new MirrorDocuments(
+                        new Mirroring.Order("eu", List.of(), "", false, false, false),
+                        new LinkCalls.Survey(source, true, List.of(), List.of()),
+                        List.of(
+                                bare("Namespace", "", "shop"),
+                                bare("Namespace", "", "pay"),
+                                orders,
+                                ours,
+                                child),
+                        FeatureLevel.SAFE_DEFAULTS,
+                        false);
+
+        assertThat(documents.missing(List.of(orders.ref())).containsKey(writer.ref()))
+                .isEqualTo(added);
     }
 
     @Test
