@@ -81,7 +81,7 @@ final class ChangedDefaults {
                 "a structured CloudEvent that also has the header ce_type arrives as its data, without the envelope",
                 "let handlers that parse such an envelope accept the data too, before the upgrade"),
         FOLLOWERS(
-                "the link adds the groups, pipelines and connectors of the mirror's source, mirrors their outputs, and updates following pipelines and schedules",
+                "the link adds the groups, pipelines and connectors of the mirror's source, mirrors their outputs, updates following pipelines and schedules, and deletes a follower when its original is deleted",
                 "repeat link mirror with --records-only, after the upgrade, and delete the added objects"),
         GROWING_REPLICAS(
                 "the stream gains replicas up to cluster.defaultReplicas, or three, as soon as there are enough nodes",
