@@ -336,6 +336,11 @@ public final class ConsumerController implements LogListener, PartitionListener 
         log.shard().execute(() -> machines.forEach(LogMachine::queueFlush));
     }
 
+    /** See {@link PipelineDriver#dropUnusedValues}. Any thread. */
+    public void dropUnusedValues() {
+        log.shard().execute(pipelines::dropUnusedValues);
+    }
+
     /** Takes a {@link LetterHold}. The commit first brings the letters of earlier terms. */
     public void holdLetters(long holder, Reply<Long> reply) {
         if (gaveUp() != null) {

@@ -468,6 +468,13 @@ public final class ConsumerJournal {
         return !leading && !stale && !lost && !closed && applied == log.endOffset();
     }
 
+    /** Takes a snapshot soon, however little the log has grown. */
+    public void demandSnapshot() {
+        snapshots.demand();
+        drivers.forEach(LogMachine::queueFlush);
+        onOwnThread();
+    }
+
     public boolean isSnapshotDue() {
         return !lost && snapshots.isDue(machines);
     }

@@ -205,6 +205,11 @@ public final class Partitions {
         onClockJump.run();
     }
 
+    /** See {@link ConsumerController#dropUnusedValues}. */
+    public void dropUnusedValues() {
+        consumersByGroup.values().forEach(ConsumerController::dropUnusedValues);
+    }
+
     public DiskQuotas quotas() {
         return quotas;
     }

@@ -45,6 +45,12 @@ final class LogCompactor {
         }
     }
 
+    /** Plans a round, also in an idle log. */
+    void checkAgain() {
+        checkedEnd = 0;
+        logGrew();
+    }
+
     private void begin() {
         moved = false;
         checkedEnd = writer.log.committedEnd();

@@ -52,6 +52,17 @@ public final class PipelineDriver implements LogMachine {
         return term;
     }
 
+    /** Deletes the values that no instance needs from the log and the snapshot. */
+    public void dropUnusedValues() {
+        stored.machine().purgeReleased();
+        if (term != null) {
+            term.compactLog();
+        }
+        if (stored.weightSinceSnapshot() > 0 || stored.wantsCheckpoint()) {
+            journal.demandSnapshot();
+        }
+    }
+
     StreamClock clock() {
         return services.clock();
     }

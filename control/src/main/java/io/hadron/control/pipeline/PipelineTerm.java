@@ -368,6 +368,10 @@ public final class PipelineTerm {
         }
     }
 
+    void compactLog() {
+        compactor.checkAgain();
+    }
+
     /** Appends the entries that were held back. */
     void appendAll() {
         writer.appendAll();

@@ -159,6 +159,11 @@ public final class PipelineMachine {
         return state.spillPolicy.isDue() || state.payloads.canPurge();
     }
 
+    /** Asks for the moves and the snapshot that free the log of all values that nothing needs. */
+    public void purgeReleased() {
+        state.payloads.purgeReleased();
+    }
+
     /** Returns how many resting instances were decoded since the last call. */
     public long takeDecoded() {
         return state.takeDecoded();

@@ -49,6 +49,16 @@ class DefaultTimesTest {
     }
 
     @Test
+    void anErasureAsksForTheSnapshotThatDropsADeletedPipeline() {
+        finishOne();
+        rig.step(new PipelineInput.Remove(Rig.ID));
+
+        rig.machine.purgeReleased();
+        assertThat(rig.machine.neededFrom()).isEqualTo(Long.MAX_VALUE);
+        assertThat(rig.machine.wantsCheckpoint()).isTrue();
+    }
+
+    @Test
     void theTimeFollowsAChangeOfTheRetention() {
         retain(Duration.ofDays(2));
         finishOne();

@@ -2,6 +2,7 @@ package io.hadron.server.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.hadron.control.node.Partitions;
 import io.hadron.core.cluster.MetadataView;
 import io.hadron.storage.DurableFile;
 import io.hadron.storage.StoreClosedException;
@@ -31,6 +32,9 @@ final class ErasureSchedule implements Runnable {
     /** A run that meets a damaged table ends the node, and must not do so at every start. */
     private static final long RETRY_MS = Duration.ofHours(1).toMillis();
 
+    /** A snapshot that takes longer leaves its values to the next run. */
+    private static final Duration SNAPSHOT_WAIT = Duration.ofSeconds(3);
+
     interface Erasure {
         void run() throws IOException, InterruptedException;
     }
@@ -58,9 +62,15 @@ final class ErasureSchedule implements Runnable {
     static void start(
             Path data,
             RocksStore store,
+            Partitions partitions,
             Supplier<MetadataView> metadata,
             ScheduledExecutorService timer) {
-        Erasure erasure = () -> store.eraseDeleted(new ErasureScope(metadata.get(), store)::of);
+        Erasure erasure =
+                () -> {
+                    partitions.dropUnusedValues(); // an idle log takes no snapshot by itself
+                    Thread.sleep(SNAPSHOT_WAIT);
+                    store.eraseDeleted(new ErasureScope(metadata.get(), store)::of);
+                };
         Executor thread = run -> Thread.ofPlatform().name("hadron-erase").daemon().start(run);
         var _ =
                 timer.scheduleWithFixedDelay(

@@ -133,7 +133,8 @@ public final class HadronNode implements AutoCloseable {
                 .ifPresent(parts::add);
         serve(gate);
         startHousekeeping(storage);
-        ErasureSchedule.start(config.node().data(), store, controller::metadata, storage.timer());
+        ErasureSchedule.start(
+                config.node().data(), store, partitions, controller::metadata, storage.timer());
         sampleGroups(identity, store, peers, api);
         parts.add(http.gateway())
                 .open(

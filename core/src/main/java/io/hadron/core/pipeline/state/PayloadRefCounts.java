@@ -48,6 +48,9 @@ public final class PayloadRefCounts {
     /** The log has values of expired instances below this position; 0 = it has none. Not stored. */
     private long purgeBelow;
 
+    /** The same for all released values, which are too many to purge at once. Not stored. */
+    private long releasedBelow;
+
     /**
      * Returns the next payload of the open record. It is not kept unless {@link #hold} is called.
      */
@@ -75,6 +78,12 @@ public final class PayloadRefCounts {
             spans.computeIfPresent(blob.span, (_, count) -> count == 1 ? null : count - 1);
         }
         liveBytes -= blob.size();
+        releasedBelow = Math.max(releasedBelow, blob.logPosition() + 1);
+    }
+
+    /** Notes that payloads of rows were released, which may lie anywhere in the log. */
+    void releasedAnywhere() {
+        releasedBelow = Math.max(releasedBelow, position + 1);
     }
 
     /** Closes the open record. */
@@ -148,6 +157,12 @@ public final class PayloadRefCounts {
     /** Asks for a payload that is no longer needed to leave the log. */
     void purge(PayloadRef blob) {
         purgeBelow = Math.max(purgeBelow, blob.logPosition() + 1);
+    }
+
+    /** Asks for all released payloads to leave the log. */
+    public void purgeReleased() {
+        purgeBelow = Math.max(purgeBelow, releasedBelow);
+        releasedBelow = 0;
     }
 
     /** Tells whether a snapshot would trim the payloads of {@link #purge}. */

@@ -420,6 +420,7 @@ public final class PipelineState {
     private void removed(Removed entry) {
         PartitionPipeline pipeline = require(entry.pipeline());
         pipeline.releaseAll();
+        payloads.releasedAnywhere();
         // A follower has done no work of its own.
         if (identified && pipeline.following == null) {
             formerHeads.putLast(
