@@ -19,6 +19,7 @@ public final class StoredTexts {
                             + Skips.MARK
                             + ")");
     private static final Pattern NAMESPACE = Pattern.compile("the namespace (\\S+)");
+    private static final Pattern STREAM = Pattern.compile("the unavailable stream (\\S+)");
 
     private static final Pattern REFUSED_STATE =
             Pattern.compile("the state of the instances of [^(]*\\((?!needs feature level)");
@@ -69,20 +70,30 @@ public final class StoredTexts {
 
     /** Returns whether a point lacks a part because the cluster could not read it. */
     public static boolean isDamage(String missing) {
-        return missing.startsWith("the damaged ");
+        return missing.startsWith("the damaged ") || STREAM.matcher(missing).lookingAt();
     }
 
-    /** Returns whether a part that a point lacks is a namespace, a state or damaged progress. */
+    /** Returns whether a part that a point lacks is a namespace, a stream, a state or progress. */
     public static boolean isWholePart(String missing) {
         return NAMESPACE.matcher(missing).lookingAt()
+                || STREAM.matcher(missing).lookingAt()
                 || isRefusedState(missing)
                 || missing.startsWith("the damaged progress ");
     }
 
     /** Returns the whole namespaces among the parts that a backup's point lacks. */
     public static List<String> namespaces(List<String> missing) {
+        return names(NAMESPACE, missing);
+    }
+
+    /** Returns the whole streams among the parts that a backup's point lacks. */
+    public static List<String> streams(List<String> missing) {
+        return names(STREAM, missing);
+    }
+
+    private static List<String> names(Pattern part, List<String> missing) {
         return missing.stream()
-                .map(NAMESPACE::matcher)
+                .map(part::matcher)
                 .filter(Matcher::lookingAt)
                 .map(found -> found.group(1))
                 .toList();

@@ -18,6 +18,7 @@ import java.util.Objects;
  * @param leaders the leader of each control group
  * @param controllers the control groups that a cut holds
  * @param featureLevel 0 if the node does not know level 14
+ * @param leaderless the partitions that lack a leader, such as {@code shop/orders/0}
  */
 public record BackupSurvey(
         String cluster,
@@ -27,7 +28,8 @@ public record BackupSurvey(
         List<Long> controllers,
         List<ObjectInfo> documents,
         int featureLevel,
-        boolean hasCredentials) {
+        boolean hasCredentials,
+        List<String> leaderless) {
 
     /**
      * A stream to save.
@@ -82,7 +84,8 @@ public record BackupSurvey(
                 controllers,
                 documents,
                 response.getFeatureLevel(),
-                response.getHasCredentials());
+                response.getHasCredentials(),
+                response.getLeaderlessList());
     }
 
     private static ChosenStream stream(StreamInfo info, List<Pipeline> pipelines) {

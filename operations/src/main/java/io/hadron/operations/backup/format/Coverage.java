@@ -33,12 +33,17 @@ public record Coverage(int featureLevel, long instances, long heldMs, List<Strin
         return "the namespace " + name + " (" + why + ")";
     }
 
+    /** Returns the text in {@code missing} for a stream that needs a partition without a leader. */
+    public static String ofStream(String name, String partition) {
+        return "the unavailable stream " + name + " (" + partition + " has no leader)";
+    }
+
     /** Returns the start of the text in {@code missing} for a stream's damaged consumer log. */
     public static String ofProgress(String stream) {
         return "the damaged progress of " + stream;
     }
 
-    /** Returns the namespaces, states and progress that the point lacks, without the reasons. */
+    /** Returns the whole parts that the point lacks, such as namespaces, without the reasons. */
     public List<String> lackedParts() {
         return missing.stream()
                 .filter(StoredTexts::isWholePart)

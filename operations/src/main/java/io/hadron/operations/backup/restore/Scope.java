@@ -6,6 +6,7 @@ import io.hadron.core.fields.NamespaceFields;
 import io.hadron.core.fields.StreamFields;
 import io.hadron.core.model.DataSize;
 import io.hadron.core.model.Owned;
+import io.hadron.core.model.QualifiedName;
 import io.hadron.ddl.AddressKeys;
 import io.hadron.ddl.ExportedDefaults;
 import io.hadron.ddl.SpecView;
@@ -14,6 +15,7 @@ import io.hadron.ddl.WorkFields;
 import io.hadron.operations.FailureKind;
 import io.hadron.operations.Json;
 import io.hadron.operations.OperationFailure;
+import io.hadron.operations.StoredTexts;
 import io.hadron.operations.backup.format.BadFile;
 import io.hadron.operations.backup.format.SavedDocument;
 import io.hadron.operations.backup.format.SavedPoint;
@@ -47,6 +49,9 @@ final class Scope {
     private final Map<ObjectRef, List<Draft>> readers = new HashMap<>();
     private final Map<ObjectRef, Draft> chosen = new LinkedHashMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
+
+    /** The streams that had no leader at the point, or their owners. */
+    private final Set<String> unavailable = new HashSet<>();
 
     Scope(SavedPoint point, RestoreOptions options, ClusterObjects cluster) {
         this.options = options;
@@ -91,6 +96,10 @@ final class Scope {
     }
 
     private void index(SavedPoint point) {
+        for (String name : StoredTexts.streams(point.manifest().coverage().missing())) {
+            var stream = io.hadron.core.model.ObjectRef.stream(QualifiedName.parse(name));
+            unavailable.add(Owned.ownerOrSelf(stream).toString());
+        }
         for (SavedDocument saved : point.contents().documents()) {
             ObjectRef ref = saved.ref();
             if (!Draft.KINDS.contains(ref.kind()) || ref.namespace().startsWith("_")) {
@@ -296,10 +305,14 @@ final class Scope {
             saved(Draft.STATELESS.toArray(String[]::new)).forEach(this::addUnlessPresent);
         }
         if (everything) {
-            saved("Plugin").forEach(this::addUnlessPresent);
+            saved("Plugin").stream()
+                    .filter(plugin -> !needsUnavailable(plugin))
+                    .forEach(this::addUnlessPresent);
         }
         for (Draft work : saved("Connector", "Job")) {
-            if (everything) {
+            if (everything && needsUnavailable(work)) {
+                warnings.add(work.ref() + " is left out: the point lacks a stream that it needs");
+            } else if (everything) {
                 chosen.put(work.ref(), work);
             } else if (work.used().stream().anyMatch(chosen::containsKey)) {
                 String obstacle = obstacle(work);
@@ -310,6 +323,19 @@ final class Scope {
                 }
             }
         }
+    }
+
+    /** A connector would start afresh without its own streams, or skip what its output lacks. */
+    private boolean needsUnavailable(Draft work) {
+        if (unavailable.contains(work.ref().toString())) {
+            return true;
+        }
+        return !unavailable.isEmpty()
+                && !work.is("Plugin")
+                && work.used().stream()
+                        .filter(documents::containsKey)
+                        .map(used -> used.kind().equals("Pipeline") ? inputOf(used) : used)
+                        .anyMatch(stream -> unavailable.contains(stream.toString()));
     }
 
     /** Returns why a connector or job cannot come with the chosen streams, or null. */

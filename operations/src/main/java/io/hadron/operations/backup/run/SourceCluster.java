@@ -55,7 +55,7 @@ record SourceCluster(Call call, BackupCalls calls, String id, StreamChoice choic
     private static BackupSurvey firstSurvey(BackupCalls calls, StreamChoice choice) {
         BackupSurvey first = choice.survey(calls::surveyForCheck);
         try {
-            return choice.survey(names -> calls.survey(names, false));
+            return choice.awaitLeaders(false);
         } catch (HadronException e) {
             if (FailureKind.of(e) != FailureKind.UNAVAILABLE
                     || choice.survey(calls::surveyForCheck).schema().equals(first.schema())) {
@@ -71,7 +71,7 @@ record SourceCluster(Call call, BackupCalls calls, String id, StreamChoice choic
     }
 
     BackupSurvey survey(boolean withDocuments) {
-        return own(choice.survey(names -> calls.survey(names, withDocuments)));
+        return own(choice.awaitLeaders(withDocuments));
     }
 
     BackupSurvey surveyForCheck() {

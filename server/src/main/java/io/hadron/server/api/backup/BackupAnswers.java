@@ -99,7 +99,15 @@ record BackupAnswers(NodeParts parts) {
             wakeVacant(view, ids);
         }
         for (ControlGroup group : Survey.groups(view, ids)) {
-            response.addTerms(term(view, group, request.getForCheck()));
+            QualifiedName stream = Objects.requireNonNull(view.stream(group.stream())).name();
+            if (!hasLeader(view, group)) {
+                String place = stream + "/" + group.partition();
+                if (!request.getForCheck()) {
+                    throw new RequestFailure(ErrorCode.UNAVAILABLE, place + " has no leader now");
+                }
+                response.addLeaderless(place);
+            }
+            response.addTerms(term(view, group, stream));
         }
         Survey survey = Survey.of(view, ids);
         response.setNextId(view.nextId())
@@ -165,17 +173,13 @@ record BackupAnswers(NodeParts parts) {
         }
     }
 
-    private static SurveyedTerm term(MetadataView view, ControlGroup group, boolean forCheck)
-            throws RequestFailure {
-        QualifiedName stream = Objects.requireNonNull(view.stream(group.stream())).name();
+    private static boolean hasLeader(MetadataView view, ControlGroup group) {
+        return group.isEstablished()
+                && view.isUp(group.leader())
+                && !Dormancy.isVacant(view, group);
+    }
 
-        if (!forCheck
-                && (!group.isEstablished()
-                        || !view.isUp(group.leader())
-                        || Dormancy.isVacant(view, group))) {
-            throw new RequestFailure(
-                    ErrorCode.UNAVAILABLE, stream + "/" + group.partition() + " has no leader now");
-        }
+    private static SurveyedTerm term(MetadataView view, ControlGroup group, QualifiedName stream) {
         return SurveyedTerm.newBuilder()
                 .setGroup(group.id().value())
                 .setTerm(group.term())

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Runs the command line against a cluster, and keeps its output in a folder. */
 public record Operator(Cluster cluster, Path folder, Duration patience) {
@@ -24,6 +25,17 @@ public record Operator(Cluster cluster, Path folder, Duration patience) {
     public int hadron(List<Integer> expected, String... words)
             throws IOException, InterruptedException {
         return run(expected, Files.createTempFile(folder, words[0], ".out"), words);
+    }
+
+    /** Runs a command that may also exit with 1, but only if it prints the excuse. */
+    public int hadronOrFailWith(String excuse, List<Integer> expected, String... words)
+            throws IOException, InterruptedException {
+        Path output = Files.createTempFile(folder, words[0], ".out");
+        int code = run(Stream.concat(expected.stream(), Stream.of(1)).toList(), output, words);
+        if (code == 1 && !Files.readString(output).contains(excuse)) {
+            throw new IOException("hadron " + words[0] + " fails: " + Files.readString(output));
+        }
+        return code;
     }
 
     /** Runs a command that must succeed, and returns all that it has printed. */

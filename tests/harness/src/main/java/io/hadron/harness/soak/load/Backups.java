@@ -79,7 +79,8 @@ final class Backups implements Load {
     private boolean save() throws Exception {
         site.streams().forEach(stream -> owed.put(stream, committed(site.client(), stream)));
         int code =
-                operator.hadron(
+                operator.hadronOrFailWith(
+                        "without the unavailable stream",
                         List.of(0, UNAVAILABLE),
                         "backup",
                         "run",
