@@ -77,10 +77,10 @@ final class RestoreCommand extends CliCommand {
     @Option(
             names = "--with-access",
             description =
-                    "Revive the point's users and tokens. Default: if it has them, except with --stream.")
+                    "Revive the point's users, tokens and issuers, even those withdrawn since.")
     private boolean withAccess;
 
-    @Option(names = "--without-access", description = "Revive no users and tokens.")
+    @Option(names = "--without-access", description = "Revive no users, tokens and issuers.")
     private boolean withoutAccess;
 
     @Option(

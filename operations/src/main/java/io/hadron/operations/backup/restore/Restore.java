@@ -96,6 +96,7 @@ public final class Restore {
         ClusterObjects cluster = survey();
         Scope scope = new Scope(point, options, cluster);
         List<Draft> drafts = scope.drafts();
+        access.checkChoice(options, drafts);
         Admission.checkTier(call, drafts);
         var _ = Admission.missing(call, scope, cluster, tag);
         Set<String> kafkaGroups = kafkaGroups(drafts, cluster);

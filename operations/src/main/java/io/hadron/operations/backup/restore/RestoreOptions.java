@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicas null = as saved
  * @param keepAll whether to drop {@code retention.time} and {@code retention.size}
  * @param ignoreSpace whether to begin although the disks seem too small
- * @param access whether to revive users and tokens; null = in a restore of all streams
+ * @param access whether to revive users, tokens and issuers; null = not chosen
  * @param noTier whether to drop {@code retention.local}
  * @param acceptLoss whether to pass the records that damage has taken
  */

@@ -12,7 +12,6 @@ import io.hadron.operations.backup.format.SavedPoint;
 import io.hadron.operations.backup.inspect.NameList;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
@@ -29,7 +28,12 @@ final class SavedAccess {
 
     SavedAccess(SavedPoint point, RestoreOptions options) {
         List<Attachment> saved = point.contents().attached(Attachment.Kind.ACCESS);
-        if (saved.isEmpty() && Boolean.TRUE.equals(options.access())) {
+        boolean asked = Boolean.TRUE.equals(options.access());
+        boolean hasIssuers =
+                options.streams().isEmpty()
+                        && point.contents().documents().stream()
+                                .anyMatch(document -> document.ref().kind().equals("Issuer"));
+        if (asked && saved.isEmpty() && !hasIssuers) {
             throw new OperationFailure(
                     FailureKind.NOT_FOUND,
                     "point "
@@ -38,10 +42,32 @@ final class SavedAccess {
                     "leave the flag out, or choose another point with --at");
         }
         this.point = point;
-        this.wanted =
-                Objects.requireNonNullElse(options.access(), options.streams().isEmpty())
-                        ? saved
-                        : List.of();
+        this.wanted = asked ? saved : List.of();
+    }
+
+    /**
+     * Refuses to let callers in unasked: the point cannot know who was shut out after it. Roles
+     * alone admit nobody.
+     */
+    void checkChoice(RestoreOptions options, List<Draft> drafts) {
+        if (options.access() != null || !options.streams().isEmpty()) {
+            return;
+        }
+        List<String> parts = new ArrayList<>();
+        if (!point.contents().attached(Attachment.Kind.ACCESS).isEmpty()) {
+            parts.add("users and tokens");
+        }
+        drafts.stream()
+                .filter(draft -> draft.is("Issuer"))
+                .forEach(issuer -> parts.add(issuer.ref().toString()));
+        if (!parts.isEmpty()) {
+            throw OperationFailure.usage(
+                    "the point has "
+                            + NameList.of(parts)
+                            + ", which would admit callers again whose access was withdrawn after "
+                            + point.manifest().time(),
+                    "add --without-access and create them anew, or add --with-access and withdraw that access again");
+        }
     }
 
     List<Attachment> attachments() {

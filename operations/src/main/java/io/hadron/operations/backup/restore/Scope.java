@@ -404,7 +404,14 @@ final class Scope {
                             + " takes the same credentials. The point has: "
                             + Json.compact(draft.document()));
         } else if (!cluster.isForeign(draft.ref())) {
-            chosen.put(draft.ref(), draft);
+            if (draft.is("Issuer") && Boolean.FALSE.equals(options.access())) {
+                warnings.add(
+                        draft.ref()
+                                + " is left out by --without-access. The point has: "
+                                + Json.compact(draft.document()));
+            } else {
+                chosen.put(draft.ref(), draft);
+            }
         } else if (!cluster.view(draft.ref()).equals(draft.view())) {
             warnings.add(
                     draft.ref()

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class FormatTwoTest {
     private static final Duration WAIT = Duration.ofMinutes(1);
     private static final RestoreOptions ALL =
-            new RestoreOptions(null, List.of(), null, null, false);
+            new RestoreOptions(null, List.of(), null, null, false, false, true, false, false);
 
     /** The key that the saved cluster gave to the shipment of the approved order. */
     private static final String SHIP_KEY = "shop/fulfil@2924125226880781680/0/2/ship";

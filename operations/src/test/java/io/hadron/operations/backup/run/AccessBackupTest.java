@@ -32,7 +32,9 @@ class AccessBackupTest extends TwoSites {
         source.plan = WITH_ACCESS;
         assertThat(source.point().coverage().missing()).isEmpty();
 
-        RestoreResult report = restore(ALL);
+        assertThatThrownBy(() -> restore(ALL)).hasMessageContaining("has users and tokens");
+        assertThat(fresh.admin().get("Role", "", "")).noneMatch(role -> role.ref().name().equals("clerk"));
+        RestoreResult report = restore(access(List.of(), true));
 
         assertThat(report.revived()).containsExactly("User/clerk", "Token/shop");
         assertThat(report.warnings().toString())
@@ -51,6 +53,21 @@ class AccessBackupTest extends TwoSites {
         fresh.admin().delete(List.of(source.ref()), true);
         assertThat(restore(access(ORDERS.streams(), true)).warnings().toString())
                 .contains("Token/shop is not revived: this cluster has revoked it");
+    }
+
+    @Test
+    @Tag("slow")
+    void anIssuerComesOnlyOnRequest() throws Exception {
+        old.applyYaml(
+                "{kind: Issuer, metadata: {name: staff}, spec: {issuer: '%s', audience: a, roles: [{role: admin}]}}"
+                        .formatted(old.url().replace("hadron:", "https:")));
+        source.point();
+
+        assertThatThrownBy(() -> restore(ALL)).hasMessageContaining("Issuer/staff");
+        restore(access(List.of(), false));
+        assertThat(fresh.admin().get("Issuer", "", "")).isEmpty();
+        fresh.admin().delete(List.of(source.ref()), true);
+        assertThat(restore(access(List.of(), true)).objects()).contains("Issuer/staff");
     }
 
     private static void awaitAudit(LocalHadron site, String text) {

@@ -98,7 +98,7 @@ enum Play {
         lateWork.run();
         scene.stopWorker();
         scene.node.stop();
-        takeOver(scene, scene.standby(), "backup restore " + backup);
+        takeOver(scene, scene.standby(), "backup restore " + backup + " --with-access");
         resume(scene, running);
     }
 
