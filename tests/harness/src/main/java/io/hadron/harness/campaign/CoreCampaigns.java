@@ -27,7 +27,7 @@ final class CoreCampaigns {
                     "F30", // an old image of a disk
                     "F85", // wrong clocks
                     "F40", // a lost leader of the cluster controller
-                    "F125", // a shortage of file handles
+                    "F125", // votes that cannot be stored
                     "F44", // nodes that come and go
                     "F115", // a minority that is lost for good
                     "F114", // a majority that is lost for good

@@ -59,11 +59,10 @@ final class ControllerScenarios {
                         ControllerScenarios::staleMetadata),
                 Scenario.of(
                         "F125",
-                        "the controller's leader killed while the other voters have no file handles",
+                        "the controller's leader killed while the other voters cannot store a vote",
                         "V1 X1",
                         3,
-                        ElectionFaults::withoutFileHandles,
-                        Need.PRLIMIT),
+                        ElectionFaults::votesNotStored),
                 Scenario.of(
                         "F126",
                         "a voter of the controller gets a new entry and a request for its vote at once",

@@ -15,12 +15,14 @@ import io.hadron.harness.cluster.PlayedVoters;
 import io.hadron.harness.cluster.PlayedVoters.Order;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * F125 and F126: the cluster controller elects a leader once its nodes are healthy, and keeps every
@@ -50,7 +52,7 @@ final class ElectionFaults {
         cluster = trial.idleCluster(ClusterOptions.direct(3), _ -> {});
     }
 
-    static void withoutFileHandles(Trial trial) throws Exception {
+    static void votesNotStored(Trial trial) throws Exception {
         var faults = new ElectionFaults(trial);
         faults.play(faults::loseLeaderInShortage);
     }
@@ -79,22 +81,36 @@ final class ElectionFaults {
 
     private void loseLeaderInShortage() throws Exception {
         List<Node> rest = seats.subList(1, 3);
-        Map<Node, String> limits = new LinkedHashMap<>();
+        List<Path> drafts = new ArrayList<>();
         for (Node node : rest) {
-            limits.put(node, prlimit(node, "--nofile", "--output=SOFT", "--noheadings"));
-            prlimit(node, "--nofile=3:");
+            drafts.addAll(blockVotes(node));
         }
         long told = failedVotes(rest);
         seats.getFirst().kill();
         Thread.sleep(SHORTAGE);
         trial.expect(failedVotes(rest) > told, "the fault had no effect: no vote failed");
-        for (Node node : rest) {
-            if (node.isAlive()) {
-                prlimit(node, "--nofile=" + limits.get(node) + ":");
-            }
+        for (Path draft : drafts) {
+            Files.delete(draft);
         }
         startAll(rest);
         change(rest.getFirst(), HEALED_WITHIN, "after the shortage, with two healthy nodes");
+    }
+
+    /**
+     * Makes every write of the vote fail, by folders with the names of its drafts. A real shortage
+     * of file handles often halts a node before its election, and the restart would heal it.
+     */
+    private static List<Path> blockVotes(Node node) throws IOException {
+        try (Stream<Path> groups = Files.list(node.data().resolve("controller/raft"))) {
+            Path current =
+                    groups.map(group -> group.resolve("current"))
+                            .filter(Files::isDirectory)
+                            .findAny()
+                            .orElseThrow();
+            return List.of(
+                    Files.createDirectory(current.resolve("raft-meta.new")),
+                    Files.createDirectory(current.resolve("raft-meta.tmp")));
+        }
     }
 
     /** Counts the lines of output that name the file of the vote. */
@@ -106,13 +122,6 @@ final class ElectionFaults {
             count += output.lines().filter(line -> line.contains("raft-meta")).count();
         }
         return count;
-    }
-
-    private static String prlimit(Node node, String... options)
-            throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of("prlimit", "--pid=" + node.pid()));
-        words.addAll(List.of(options));
-        return Commands.run(words.toArray(String[]::new));
     }
 
     private void raceAtTheLastVoter() throws Exception {

@@ -12,7 +12,6 @@ public enum Need {
     LOOP_DISK,
     COMPILER,
     DOCKER,
-    PRLIMIT,
     /** Nodes without TLS, because the harness plays other nodes. */
     PLAIN_PORTS,
     /** The project's history, to build a released version. */
@@ -27,7 +26,6 @@ public enum Need {
                     Commands.exists("gcc")
                             ? null
                             : "needs gcc, to build a library that intercepts system calls";
-            case PRLIMIT -> Commands.exists("prlimit") ? null : "needs prlimit";
             case PLAIN_PORTS -> null;
             case HISTORY -> ReleasedBuild.FIRST.missing();
             case DOCKER -> hasDocker() ? null : "no Docker engine runs here";
