@@ -139,6 +139,7 @@ public final class NodePorts {
             Protocol protocol, SocketSetup setup, ChannelHandler connections) {
         // Kafka's producer without acks may end its stream long before the node has read it.
         return server(setup, connections)
+                .handler(new AcceptPacer())
                 .option(ChannelOption.SO_BACKLOG, CLIENT_BACKLOG)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, protocol == Protocol.KAFKA);
     }
