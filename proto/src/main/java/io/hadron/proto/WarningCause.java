@@ -1,8 +1,8 @@
 package io.hadron.proto;
 
 /**
- * The subject of a node's warning about its security or setup. The names travel on the wire and never
- * change.
+ * The subject of a node's warning about its security or setup. The names travel on the wire and
+ * never change.
  */
 public enum WarningCause {
     /** No program acts on the warning, or this version does not know the cause. */

@@ -21,7 +21,8 @@ public record PipelineHealth(PipelineInfo info, Map<String, Long> uncertain, Lis
      *     fit; the type is the reason), the key is the id of the instance. For ONLY_UNTYPED (a
      *     pipeline with triggers has lately read no record with a type) and MALFORMED (a structured
      *     CloudEvent that cannot be read), it is the record's partition/offset. HELD has no other
-     *     fields: a restore, forced promotion or recovery may have lost events, and has paused the pipeline
+     *     fields: a restore, forced promotion or recovery may have lost events, and has paused the
+     *     pipeline
      * @param producer the event's source, or else the id of its producer
      */
     public record Strays(

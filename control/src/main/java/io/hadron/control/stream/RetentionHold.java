@@ -242,7 +242,8 @@ public final class RetentionHold {
         DataSize size = partition.spec().retention().size();
         PartitionTier tier = partition.tier();
         long bytes = partition.shard().store().bounds(partition.log().group()).sizeBytes();
-        return size != null && bytes + (tier == null ? 0 : tier.row().bytes()) > size.bytes() / divisor;
+        return size != null
+                && bytes + (tier == null ? 0 : tier.row().bytes()) > size.bytes() / divisor;
     }
 
     /** Returns the holders that were in the way at the last check of retention. Thread-safe. */

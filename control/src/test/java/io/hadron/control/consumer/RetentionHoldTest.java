@@ -218,8 +218,9 @@ class RetentionHoldTest extends OnePartition {
             assertThat(firstAfterChecks(bench)).isLessThanOrEqualTo(first);
             checkUntil(
                     bench,
-                    () -> bench.partition.trims().hold().reports().stream()
-                            .anyMatch(report -> report.held() > 0 && report.lost() == 0));
+                    () ->
+                            bench.partition.trims().hold().reports().stream()
+                                    .anyMatch(report -> report.held() > 0 && report.lost() == 0));
 
             settleFirst(bench, member);
 

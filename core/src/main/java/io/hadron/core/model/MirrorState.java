@@ -127,7 +127,16 @@ public record MirrorState(
             MirrorSpec from, List<ObjectId> groups, List<Long> ends, long lossAtMs) {
         boolean kept = from instanceof MirrorSpec.Linked source ? source.fromKafka() : lossAtMs > 0;
         return new MirrorState(
-                0, null, "", new TreeMap<>(), from, groups, kept ? ends : List.of(), lossAtMs, "", List.of());
+                0,
+                null,
+                "",
+                new TreeMap<>(),
+                from,
+                groups,
+                kept ? ends : List.of(),
+                lossAtMs,
+                "",
+                List.of());
     }
 
     /** Tells whether retention spares restored records. */

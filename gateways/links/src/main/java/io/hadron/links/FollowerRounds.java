@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates followers for the groups, pipelines, schedules and connectors of a link's source, deletes
- * them with their originals, and stores the names of those that get none. The leader of a mirror's first partition does that, one
- * round at a time. Link thread only.
+ * them with their originals, and stores the names of those that get none. The leader of a mirror's
+ * first partition does that, one round at a time. Link thread only.
  */
 final class FollowerRounds {
     private static final Logger LOG = LoggerFactory.getLogger(FollowerRounds.class);

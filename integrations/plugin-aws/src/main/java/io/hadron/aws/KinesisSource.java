@@ -129,7 +129,10 @@ final class KinesisSource implements Source {
             found.add(
                     new Split(
                             now.splitId(shard.shardId()),
-                            owed + (now.answered().isBefore(keysIgnoredUntil.get()) ? LISTED_IN_AUTO : ""),
+                            owed
+                                    + (now.answered().isBefore(keysIgnoredUntil.get())
+                                            ? LISTED_IN_AUTO
+                                            : ""),
                             Split.ENDLESS,
                             parents.stream().map(now::splitId).toList()));
         }

@@ -77,7 +77,8 @@ record ShardPosition(
     }
 
     ShardPosition asking(int records, String next) {
-        return new ShardPosition(sequence, parts, time, Math.clamp(records, 1, MAX_LIMIT), next, autoUntil);
+        return new ShardPosition(
+                sequence, parts, time, Math.clamp(records, 1, MAX_LIMIT), next, autoUntil);
     }
 
     ShardPosition withAutoUntil(Instant end) {

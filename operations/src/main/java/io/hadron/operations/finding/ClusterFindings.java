@@ -7,7 +7,6 @@ import io.hadron.client.internal.admin.NodeWarnings;
 import io.hadron.core.text.Plural;
 import io.hadron.operations.Figures;
 import io.hadron.operations.finding.Finding.Kind;
-import io.hadron.proto.WarningCause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -146,13 +145,16 @@ final class ClusterFindings {
                     case CERTIFICATE ->
                             found.add(
                                     Kind.EXPIRING_CERTIFICATE
-                                            .at(object, "Node " + node.node() + ", " + warning.text())
+                                            .at(
+                                                    object,
+                                                    "Node " + node.node() + ", " + warning.text())
                                             .advise("Replace the node's certificate files.", ""));
                     case WRONG_CLOCK -> found.add(risk(Kind.WRONG_CLOCK, object, warning));
                     case FEW_NODES -> found.add(risk(Kind.FEW_NODES, Finding.CLUSTER, warning));
                     case ONE_REPLICA -> found.add(risk(Kind.ONE_REPLICA, Finding.CLUSTER, warning));
                     case WEAK_SYNC -> found.add(risk(Kind.WEAK_SYNC, object, warning));
-                    case ADMIN_TOKEN_FILE -> found.add(risk(Kind.ADMIN_TOKEN_FILE, object, warning));
+                    case ADMIN_TOKEN_FILE ->
+                            found.add(risk(Kind.ADMIN_TOKEN_FILE, object, warning));
                     case OTHER,
                             AUDIT_UNWRITTEN,
                             ISSUER_WITHOUT_KEYS,

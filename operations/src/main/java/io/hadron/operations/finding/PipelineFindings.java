@@ -140,7 +140,9 @@ final class PipelineFindings {
         return Kind.AWAITS_RESUME
                 .at(
                         "Pipeline/" + pipeline,
-                        "A restore, forced promotion or forced recovery has paused the pipeline " + pipeline + ".")
+                        "A restore, forced promotion or forced recovery has paused the pipeline "
+                                + pipeline
+                                + ".")
                 .advise(
                         "Publish the lost events again, repeat the lost cancellations, and resume it. A wait whose time has passed then parks its instance, unless its event is there.",
                         "hadron pipeline resume " + pipeline);

@@ -61,7 +61,11 @@ final class GroupRisks {
         try {
             return call.admin().groups(namespace);
         } catch (HadronException e) {
-            check.warn("the progress of the groups in " + namespace + " is unknown: " + e.getMessage());
+            check.warn(
+                    "the progress of the groups in "
+                            + namespace
+                            + " is unknown: "
+                            + e.getMessage());
             return List.of();
         }
     }

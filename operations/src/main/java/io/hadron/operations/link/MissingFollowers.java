@@ -137,7 +137,8 @@ public final class MissingFollowers {
         if (!unmatched.isEmpty()) {
             parts.add(
                     "still has "
-                            + Omission.some(unmatched.stream().map(each -> each.ref().toString()).toList())
+                            + Omission.some(
+                                    unmatched.stream().map(each -> each.ref().toString()).toList())
                             + ", which the source does not show");
         }
         return String.join(", and ", parts);

@@ -118,7 +118,9 @@ public final class Promotion {
                                     + SourceCheck.LABEL
                                     + ": checked}"));
         }
-        return check.isSafe() || order.acceptLoss() ? report : report.withFailure(advice.lateChange());
+        return check.isSafe() || order.acceptLoss()
+                ? report
+                : report.withFailure(advice.lateChange());
     }
 
     private void promote(boolean forced) {
@@ -127,7 +129,9 @@ public final class Promotion {
         mirrors.forEach((name, mirror) ->
                 checked.add(
                         new PromoteCalls.Checked(
-                                mirror.info().id(), mirror.info().revision(), check.risks.ends(name))));
+                                mirror.info().id(),
+                                mirror.info().revision(),
+                                check.risks.ends(name))));
         ClientTools.of(call.admin()).promotions().promote(checked, forced);
     }
 

@@ -174,7 +174,8 @@ final class PromotionCheck {
     void warnOfStrays() {
         try {
             if (fromKafka) {
-                StrayRecords.find(call.admin(), chosen.link()).forEach(each -> warn(each.warning()));
+                StrayRecords.find(call.admin(), chosen.link())
+                        .forEach(each -> warn(each.warning()));
             }
         } catch (HadronException e) {
             warn("the promoted topics were not compared: " + e.fault().message());

@@ -215,7 +215,8 @@ final class MirrorCodec {
                                             copied.periods(),
                                             copied.lineage()));
             case MirrorCommand.SourceRestored source -> out.setSourceCreatedMs(source.createdMs());
-            case MirrorCommand.LeftBehind left -> out.setLeftBehind(left.text()).addAllOriginals(left.originals());
+            case MirrorCommand.LeftBehind left ->
+                    out.setLeftBehind(left.text()).addAllOriginals(left.originals());
             case MirrorCommand.Held held ->
                     out.setPartition(held.partition()).setHeldAtMs(held.atMs());
         };
@@ -255,7 +256,9 @@ final class MirrorCodec {
                             new ScheduleLineage(schedule.getIdentity(), schedule.getSettledMs()));
             case SOURCE_CREATED_MS ->
                     new MirrorCommand.SourceRestored(stream, epoch, note.getSourceCreatedMs());
-            case LEFT_BEHIND -> new MirrorCommand.LeftBehind(stream, epoch, note.getLeftBehind(), note.getOriginalsList());
+            case LEFT_BEHIND ->
+                    new MirrorCommand.LeftBehind(
+                            stream, epoch, note.getLeftBehind(), note.getOriginalsList());
             case NOTE_NOT_SET -> throw ValueCodec.unknown("note", note);
         };
     }

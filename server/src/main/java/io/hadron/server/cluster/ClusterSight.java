@@ -102,7 +102,9 @@ public interface ClusterSight {
         return List.of();
     }
 
-    /** How far this node's clock is ahead of the cluster's time; zero unless that needs a person. */
+    /**
+     * How far this node's clock is ahead of the cluster's time; zero unless that needs a person.
+     */
     default Duration clockError() {
         return Duration.ZERO;
     }

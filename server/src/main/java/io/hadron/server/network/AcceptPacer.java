@@ -24,10 +24,12 @@ final class AcceptPacer extends ChannelInboundHandlerAdapter {
             config.setAutoRead(false);
         }
         // The loop runs this task after the registration, which admits or refuses the connection.
-        ((Channel) accepted).eventLoop().execute(() -> {
-            if (waiting.decrementAndGet() == 0) {
-                config.setAutoRead(true);
-            }
-        });
+        ((Channel) accepted)
+                .eventLoop()
+                .execute(() -> {
+                    if (waiting.decrementAndGet() == 0) {
+                        config.setAutoRead(true);
+                    }
+                });
     }
 }

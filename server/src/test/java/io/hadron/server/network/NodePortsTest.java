@@ -4,7 +4,6 @@ import static io.hadron.fixtures.time.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-
 import io.hadron.server.config.ConfigLoader;
 import io.hadron.server.config.HostPort;
 import io.netty.channel.Channel;

@@ -325,7 +325,8 @@ final class ObjectApplier {
             case ScheduleInfo old -> old.changed(meta, (ScheduleSpec) spec);
             case GroupInfo old -> new GroupInfo(meta, old.name(), old.streamId(), (GroupSpec) spec);
             case PipelineInfo old ->
-                    new PipelineInfo(meta, old.name(), old.streamId(), (PipelineSpec) spec, old.lossId());
+                    new PipelineInfo(
+                            meta, old.name(), old.streamId(), (PipelineSpec) spec, old.lossId());
             case WorkInfo old -> new WorkInfo(meta, old.name(), (WorkSpec) spec);
             case RoleInfo old -> new RoleInfo(meta, old.name(), (RoleSpec) spec);
             case IssuerInfo old -> new IssuerInfo(meta, old.name(), (IssuerSpec) spec);

@@ -12,7 +12,6 @@ import io.hadron.core.model.FeatureLevel;
 import io.hadron.core.model.Healing;
 import io.hadron.core.model.KafkaGroupConfig;
 import io.hadron.core.model.Labels;
-import io.hadron.core.model.Managed;
 import io.hadron.core.model.NamespaceName;
 import io.hadron.core.model.NodeId;
 import io.hadron.core.model.NodeInfo;

@@ -22,7 +22,12 @@ final class DefaultsEntryCodec {
                     PipelineLogCodec.numbers(out, AGED, e.pipeline().value(), e.endedByMs());
             case PipelineEntry.HoldChanged e ->
                     PipelineLogCodec.numbers(
-                            out, HOLD_CHANGED, e.pipeline().value(), e.atMs(), e.held() ? 1 : 0, e.lossId());
+                            out,
+                            HOLD_CHANGED,
+                            e.pipeline().value(),
+                            e.atMs(),
+                            e.held() ? 1 : 0,
+                            e.lossId());
         }
     }
 
@@ -32,7 +37,8 @@ final class DefaultsEntryCodec {
             case PAUSE_TIMED -> new PipelineEntry.PauseTimed(in.readObject(), in.readNumber());
             case AGED -> new PipelineEntry.HistoryAged(in.readObject(), in.readNumber());
             case HOLD_CHANGED ->
-                    new PipelineEntry.HoldChanged(in.readObject(), in.readNumber(), in.readFlag(), in.readNumber());
+                    new PipelineEntry.HoldChanged(
+                            in.readObject(), in.readNumber(), in.readFlag(), in.readNumber());
             default -> throw new IllegalArgumentException("not an entry of level 20: " + type);
         };
     }

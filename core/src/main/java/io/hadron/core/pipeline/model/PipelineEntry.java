@@ -304,7 +304,8 @@ public sealed interface PipelineEntry {
 
     /**
      * A restore, a forced promotion or a forced recovery begins a hold, and the resume ends it. No
-     * time limit that is over by then fails or cancels anything, since its event may have been lost.
+     * time limit that is over by then fails or cancels anything, since its event may have been
+     * lost.
      *
      * @param lossId see {@code PipelineInfo.lossId}; 0 unless a forced recovery begins the hold
      */

@@ -176,7 +176,8 @@ class MetadataSharesTest {
 
     private static MetadataCommand deployment(
             String branch, long revision, DesiredObject... objects) {
-        var options = new ChangeSet.Options(new Managed(branch, revision), true, new TreeSet<>(), 0);
+        var options =
+                new ChangeSet.Options(new Managed(branch, revision), true, new TreeSet<>(), 0);
         return Wishes.apply("", options, objects);
     }
 

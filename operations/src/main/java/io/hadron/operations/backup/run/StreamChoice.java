@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The streams of one point: those that were asked for, without those that would end the backup
- * of all others.
+ * The streams of one point: those that were asked for, without those that would end the backup of
+ * all others.
  */
 final class StreamChoice {
     private final BackupCalls calls;
@@ -30,7 +30,9 @@ final class StreamChoice {
     private final Map<String, String> leftOut = new TreeMap<>();
     private final Culprits culprits = new Culprits();
 
-    /** The streams that are left out, each with a partition that it needs and that has no leader. */
+    /**
+     * The streams that are left out, each with a partition that it needs and that has no leader.
+     */
     private final Map<String, String> unavailable = new TreeMap<>();
 
     private List<String> lastLeaderless = List.of();

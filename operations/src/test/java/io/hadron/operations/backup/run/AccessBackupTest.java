@@ -33,7 +33,8 @@ class AccessBackupTest extends TwoSites {
         assertThat(source.point().coverage().missing()).isEmpty();
 
         assertThatThrownBy(() -> restore(ALL)).hasMessageContaining("has users and tokens");
-        assertThat(fresh.admin().get("Role", "", "")).noneMatch(role -> role.ref().name().equals("clerk"));
+        assertThat(fresh.admin().get("Role", "", ""))
+                .noneMatch(role -> role.ref().name().equals("clerk"));
         RestoreResult report = restore(access(List.of(), true));
 
         assertThat(report.revived()).containsExactly("User/clerk", "Token/shop");

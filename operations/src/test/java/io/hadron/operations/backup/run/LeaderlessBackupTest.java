@@ -30,8 +30,8 @@ class LeaderlessBackupTest {
             int node = Integer.parseInt(host.substring("node-".length()));
 
             cluster.stop(node);
-            InProcessCluster.until(() ->
-                    calls.surveyForCheck(LONE).leaderless().contains("default/lone/0"));
+            InProcessCluster.until(
+                    () -> calls.surveyForCheck(LONE).leaderless().contains("default/lone/0"));
             try (HadronClient hasty =
                     cluster.builder().requestTimeout(Duration.ofSeconds(15)).connect()) {
                 rig.client = hasty;

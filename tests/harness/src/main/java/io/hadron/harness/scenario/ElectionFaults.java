@@ -6,7 +6,6 @@ import io.hadron.client.HadronClient;
 import io.hadron.client.HadronException;
 import io.hadron.client.admin.ChangeSet;
 import io.hadron.client.admin.ClusterStatus;
-import io.hadron.fixtures.os.Commands;
 import io.hadron.harness.cluster.Cluster;
 import io.hadron.harness.cluster.ClusterOptions;
 import io.hadron.harness.cluster.ClusterView;
@@ -18,9 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
