@@ -131,6 +131,29 @@ class LaterObjectsTest {
 
     @Test
     @Tag("slow")
+    void aLaterStreamWithConsumersIsNamedUntilItIsMirrored() {
+        try (Site source = new Site(1)) {
+            mirror(source, "later-streams");
+            apply(source, "Stream", "returns", "");
+            apply(source, "Group", "refunding", "stream: returns");
+            Site.until(() -> leftBehind().contains("Stream/later-streams/returns"));
+
+            var order = new Mirroring.Order(shop, List.of("*"), shop, false, false, false);
+            Mirroring.apply(west, order, false, _ -> {});
+            west.awaitLink(shop);
+            Site.until(() -> leftBehind().isEmpty());
+
+            apply(source, "Stream", "claims", "");
+            apply(source, "Group", "settling", "stream: claims");
+            Site.until(() -> !leftBehind().isEmpty());
+        }
+        assertThat(promote(true).json().warnings().toString())
+                .contains("Stream/later-streams/claims")
+                .doesNotContain("Stream/later-streams/returns");
+    }
+
+    @Test
+    @Tag("slow")
     void anObjectThatCannotFollowHoldsUpNoOtherAndIsNamedAfterTheSourceIsGone() {
         try (Site source = new Site(1)) {
             mirror(source, "namesakes");

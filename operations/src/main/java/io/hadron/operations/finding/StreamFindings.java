@@ -54,7 +54,7 @@ final class StreamFindings {
         return Finding.Kind.INCOMPLETE_MIRROR
                 .at(stream.ref().toString(), "The mirror " + stream.ref() + " " + leftBehind + ".")
                 .advise(
-                        "Mend the named cause, and the link adds the object. Delete a follower that has no original, or a promotion starts it. If the mirror is only for reading, set mirror.recordsOnly.",
+                        "Mend the named cause, and the link adds the object. Add a stream with hadron link mirror. Delete a follower that has no original, or a promotion starts it. If the mirror is only for reading, set mirror.recordsOnly.",
                         "hadron link status " + document.spec().text(StreamFields.MIRROR_LINK));
     }
 

@@ -9,10 +9,12 @@ import io.hadron.core.cluster.document.AppliedChange.ChangeAction;
 import io.hadron.core.cluster.document.ChangeSet;
 import io.hadron.core.cluster.document.DesiredObject;
 import io.hadron.core.cluster.machine.HeapNeed;
+import io.hadron.core.cluster.planner.MirrorRules;
 import io.hadron.core.cluster.planner.Plan;
 import io.hadron.core.cluster.planner.Planner;
 import io.hadron.core.cluster.planner.StreamDefaults;
 import io.hadron.core.model.Kind;
+import io.hadron.core.model.MirrorSpec;
 import io.hadron.core.model.Owned;
 import io.hadron.core.model.Problem;
 import io.hadron.core.model.ProblemCode;
@@ -22,10 +24,14 @@ import io.hadron.ddl.DdlParser;
 import io.hadron.ddl.DdlRenderer;
 import io.hadron.ddl.DdlResult;
 import io.hadron.ddl.SourceFile;
+import io.hadron.operations.DocumentViews;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +47,9 @@ public final class MissingFollowers {
     private final List<String> roles;
     private final MirrorDocuments documents;
     private final OrphanedFollowers orphans;
+
+    /** The source's streams that have consumers and no mirror, by the mirror that names them. */
+    private final Map<QualifiedName, List<String>> unmirrored = new HashMap<>();
 
     public MissingFollowers(MetadataView view, String link, LinkCalls.Survey source) {
         this.view = view;
@@ -61,6 +70,39 @@ public final class MissingFollowers {
                         view.featureLevel(),
                         view.nodes().stream().allMatch(node -> node.profile().hasTier()));
         this.orphans = new OrphanedFollowers(view, source, documents);
+        findUnmirrored(link, source);
+    }
+
+    /** The first mirror of each of the source's namespaces names the streams that stay behind. */
+    private void findUnmirrored(String link, LinkCalls.Survey source) {
+        Set<ObjectRef> covered = new HashSet<>();
+        Map<String, QualifiedName> first = new HashMap<>();
+        for (var stream : view.streams()) {
+            covered.add(ref(stream.name()));
+            if (stream.spec().mirror() instanceof MirrorSpec.Linked linked
+                    && linked.link().equals(link)) {
+                covered.add(ref(linked.stream()));
+                if (MirrorRules.followsAll(view.featureLevel(), stream)) {
+                    first.merge(
+                            linked.stream().namespace().value(),
+                            stream.name(),
+                            (one, other) -> one.compareTo(other) < 0 ? one : other);
+                }
+            }
+        }
+        for (ObjectInfo object : source.objects()) {
+            ObjectRef ref = object.ref();
+            QualifiedName mirror = first.get(ref.namespace());
+            if (mirror != null
+                    && ref.kind().equals("Stream")
+                    && !covered.contains(ref)
+                    && !Owned.isOwned(ref.name())
+                    && (!documents.users(ref).isEmpty()
+                            || source.kafkaStreams().contains(MirrorDocuments.name(ref)))
+                    && !DocumentViews.of(object).isMirror()) {
+                unmirrored.computeIfAbsent(mirror, _ -> new ArrayList<>()).add(ref.toString());
+            }
+        }
     }
 
     public OrphanedFollowers orphans() {
@@ -140,6 +182,13 @@ public final class MissingFollowers {
                             + Omission.some(
                                     unmatched.stream().map(each -> each.ref().toString()).toList())
                             + ", which the source does not show");
+        }
+        List<String> streams = unmirrored.getOrDefault(mirror, List.of());
+        if (!streams.isEmpty()) {
+            parts.add(
+                    "is in a namespace whose "
+                            + Omission.some(new TreeSet<>(streams))
+                            + " would stay behind with all consumers");
         }
         return String.join(", and ", parts);
     }
