@@ -144,7 +144,7 @@ final class PipelineFindings {
                                 + pipeline
                                 + ".")
                 .advise(
-                        "Publish the lost events again, repeat the lost cancellations, and resume it. A wait whose time has passed then parks its instance, unless its event is there.",
+                        "Publish the lost events again, repeat the lost cancellations, and resume it. A lost trigger gets new idempotency keys, so first check whether its work was done. A wait whose time has passed then parks its instance, unless its event is there.",
                         "hadron pipeline resume " + pipeline);
     }
 

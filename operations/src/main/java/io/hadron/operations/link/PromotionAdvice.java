@@ -72,7 +72,7 @@ final class PromotionAdvice {
     void warnOfPauses() {
         for (PipelineRisks pipeline : check.pipelines) {
             check.warn(
-                    "a forced promotion leaves the pipeline %1$s paused. Publish its lost events again, since a wait whose time has passed parks its instance. To start it: hadron pipeline resume %1$s"
+                    "a forced promotion leaves the pipeline %1$s paused. Publish its lost events again, since a wait whose time has passed parks its instance. A lost trigger gets new idempotency keys, so first check whether its work was done. To start it: hadron pipeline resume %1$s"
                             .formatted(pipeline.name));
         }
         for (String schedule : check.chosen.schedules.keySet()) {

@@ -112,7 +112,7 @@ public final class RecoveryLosses {
         for (PipelineInfo pipeline : paused(view, stream.id())) {
             losses.add(
                     pipeline.ref()
-                            + " is paused by the recovery; publish its lost events again, and then run hadron pipeline resume "
+                            + " is paused by the recovery; publish its lost events again, except triggers whose work was done, and then run hadron pipeline resume "
                             + pipeline.name());
         }
         if (read && !guarded) {

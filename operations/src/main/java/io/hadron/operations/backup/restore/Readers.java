@@ -183,7 +183,7 @@ final class Readers {
                             + draft.name();
             case String kind when kind.equals("Pipeline") && holds ->
                     paused
-                            + ". Publish its lost events again, since a wait whose time has passed parks its instance. To start it: hadron pipeline resume "
+                            + ". Publish its lost events again, since a wait whose time has passed parks its instance. A lost trigger gets new idempotency keys, so first check whether its work was done. To start it: hadron pipeline resume "
                             + draft.name();
             case String kind when kind.equals("Schedule") && (holds || draft.paused()) ->
                     paused + ". To start it: hadron schedule resume " + draft.name();
