@@ -65,6 +65,23 @@ class HoldTest {
     }
 
     @Test
+    void aCopyOfAHeldPipelineIsHeldAfterItsPromotion() {
+        rig.trigger(1);
+        rig.step(new PipelineInput.Hold(Rig.ID));
+        var standby = new Standby(rig, order("approval await=approved"));
+        standby.round();
+        standby.rig.failOver();
+        standby.promote();
+
+        rig = standby.rig;
+        rig.tick(LONG_MS);
+        rig.step(new PipelineInput.SetPaused(Rig.ID, false));
+        rig.tick(0);
+        rig.pass(0);
+        rig.expect(0, PARKED);
+    }
+
+    @Test
     void aWaitThatWouldContinueParksToo() {
         rig = order("approval await=approved continues");
         rig.trigger(1);

@@ -233,6 +233,8 @@ public final class PipelineLeader {
 
     private void takeOverCopy(PipelineInput.TakeOverCopy input) {
         PartitionPipeline pipeline = state.require(input.pipeline());
+        var copy = pipeline.following();
+        boolean held = copy != null && copy.isSourceHeld();
         waits.followClock();
         record.decide(
                 new CopyEntry.TakenOver(
@@ -253,6 +255,9 @@ public final class PipelineLeader {
             }
         }
         resumptions.inherit(pipeline);
+        if (held) {
+            hold(pipeline.id, 0);
+        }
     }
 
     private PipelineStep remove(ObjectId id) {

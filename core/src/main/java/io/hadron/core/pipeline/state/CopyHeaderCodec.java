@@ -38,9 +38,7 @@ public final class CopyHeaderCodec {
         pipeline.strays.write(out);
         pipeline.keyForms.write(out);
         out.writeFlag(pipeline.waits.lacksIds);
-        // The copy of an empty copy must not run its whole input either.
-        out.writeFlag(
-                pipeline.paused || (pipeline.following != null && !pipeline.following.complete));
+        SourcePause.of(pipeline).write(out);
     }
 
     /** Decodes that state without a change of the pipeline, and returns the head of its input. */
@@ -49,7 +47,7 @@ public final class CopyHeaderCodec {
         PartitionPipeline scratch =
                 new PartitionPipeline(
                         pipeline.id, pipeline.name, 0, none, new OutputLanes(none), Rows.none());
-        boolean _ = read(in, scratch);
+        SourcePause _ = read(in, scratch);
         return scratch.input.head;
     }
 
@@ -59,7 +57,7 @@ public final class CopyHeaderCodec {
     }
 
     /** Replaces that state, and returns whether the source is paused. */
-    static boolean read(ByteReader in, PartitionPipeline pipeline) {
+    static SourcePause read(ByteReader in, PartitionPipeline pipeline) {
         for (RevisionGraph graph : graphs(in)) {
             if (!pipeline.graphs.containsKey(graph.key)) {
                 pipeline.define(graph);
@@ -91,6 +89,6 @@ public final class CopyHeaderCodec {
         pipeline.strays.read(in);
         pipeline.keyForms.read(in);
         pipeline.waits.lacksIds = in.readFlag();
-        return in.readFlag();
+        return SourcePause.read(in);
     }
 }

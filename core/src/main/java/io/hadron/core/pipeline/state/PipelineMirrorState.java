@@ -57,7 +57,7 @@ public final class PipelineMirrorState {
     /** The part of {@link #heapBytes} for {@link #rows}. */
     private long rowBytes;
 
-    boolean sourcePaused;
+    private SourcePause sourcePause = SourcePause.RUNNING;
 
     PipelineMirrorState(PartitionPipeline pipeline) {
         this.pipeline = pipeline;
@@ -77,7 +77,11 @@ public final class PipelineMirrorState {
     }
 
     public boolean isSourcePaused() {
-        return sourcePaused;
+        return sourcePause != SourcePause.RUNNING;
+    }
+
+    public boolean isSourceHeld() {
+        return sourcePause == SourcePause.HELD;
     }
 
     public boolean isStaged(long offset) {
@@ -160,11 +164,11 @@ public final class PipelineMirrorState {
     }
 
     private void end(ByteReader in) {
-        boolean paused = CopyHeaderCodec.read(in, pipeline);
+        SourcePause pause = CopyHeaderCodec.read(in, pipeline);
         // An operator's pause of the copy lasts until the source's changes.
-        if (paused != sourcePaused) {
-            sourcePaused = paused;
-            pipeline.paused = paused;
+        if (pause != sourcePause) {
+            sourcePause = pause;
+            pipeline.paused = isSourcePaused();
         }
         pipeline.triggerIds.endRound(
                 TriggerIds.Kept.read(in), ids.stream().map(PipelineMirrorState::segment).toList());
@@ -263,7 +267,7 @@ public final class PipelineMirrorState {
                 };
         out.writeFlag(merging);
         out.writeFlag(complete);
-        out.writeFlag(sourcePaused);
+        sourcePause.write(out);
         out.writeSigned(filling);
         ListCodec.write(
                 out,
@@ -284,7 +288,7 @@ public final class PipelineMirrorState {
                 };
         merging = in.readFlag();
         complete = in.readFlag();
-        sourcePaused = in.readFlag();
+        sourcePause = SourcePause.read(in);
         filling = in.readSigned();
         ListCodec.each(in, () -> put(in.readNumber(), reader.get()));
         List.of(outputs, ids, unplaced).forEach(list -> list.addAll(ListCodec.read(in, reader)));
