@@ -27,7 +27,7 @@ class LeaderlessBackupTest {
             BackupCalls calls = ClientTools.of(rig.admin()).backups();
             BackupSurvey survey = calls.survey(LONE, false);
             String host = survey.leader(survey.streams().getFirst().groups().getFirst()).node();
-            int node = Integer.parseInt(host.substring("node-".length()));
+            int node = Integer.parseInt(host);
 
             cluster.stop(node);
             InProcessCluster.until(
