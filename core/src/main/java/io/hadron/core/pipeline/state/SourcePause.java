@@ -4,8 +4,8 @@ import io.hadron.core.machine.ByteReader;
 import io.hadron.core.machine.ByteWriter;
 
 /**
- * Whether the original of a copied pipeline is paused. Part of the stored format, in a byte that
- * readers below feature level 20 take for a flag.
+ * The pause of a copied pipeline's original. Part of the stored format, in a byte that readers
+ * below feature level 20 take for a flag.
  */
 enum SourcePause {
     RUNNING,
